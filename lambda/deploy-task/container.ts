@@ -122,7 +122,7 @@ function findCause(task: Task, watched: string, essentialSidecars: readonly stri
   // A program may handle SIGTERM and exit with 0, although it has not finished.
   const isInterrupted = isNonEmptyString(stopCode) && stopCode !== 'EssentialContainerExited';
   if (exitCode === 0 && !isInterrupted) {
-    // So may a shell whose child was killed: https://github.com/aws/amazon-ecs-agent/issues/2467
+    // So may one whose child has run out of memory: https://github.com/aws/amazon-ecs-agent/issues/2467
     if (hasCrashed(own)) return joinSentences([describe(own), PROCESS_KILLED]);
 
     // ECS does not report which container has ended first.

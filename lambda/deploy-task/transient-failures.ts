@@ -95,12 +95,12 @@ export function classifyStoppedTask(task: Task): TransientFailure | undefined {
   return START_FAULT.test(reasons) ? CAPACITY : classifyPlacement(reasons);
 }
 
-/**
- * A build that fails in one of these phases runs none of its commands, not even those of `post_build`.
- *
- * @see https://docs.aws.amazon.com/codebuild/latest/userguide/view-build-details.html#view-build-details-phases
- */
+/** @see https://docs.aws.amazon.com/codebuild/latest/userguide/view-build-details-phases.html */
 const BEFORE_COMMANDS: readonly unknown[] = ['SUBMITTED', 'QUEUED', 'PROVISIONING', 'DOWNLOAD_SOURCE'];
+const WITH_COMMANDS: readonly unknown[] = ['INSTALL', 'PRE_BUILD', 'BUILD', 'POST_BUILD'];
+
+/** The project's image is missing, or cannot run: https://github.com/aws/aws-codebuild-docker-images/issues/786 */
+const WRONG_IMAGE = /BUILD_CONTAINER_UNABLE_TO_PULL_IMAGE|SINGLE_BUILD_CONTAINER_DEAD/;
 
 /** @param failed the build's first phase that has not succeeded */
 export function classifyFailedBuild(build: Build, failed: BuildPhase): TransientFailure | undefined {
@@ -108,9 +108,11 @@ export function classifyFailedBuild(build: Build, failed: BuildPhase): Transient
   // One of CodeBuild's own attempts may have run the commands, or may yet run them.
   if (autoRetryLimit || autoRetryNumber) return undefined;
   if (!BEFORE_COMMANDS.includes(failed.phaseType)) return undefined;
+  if (build.phases?.some(({ phaseType }) => WITH_COMMANDS.includes(phaseType))) return undefined;
 
-  if (failed.phaseStatus === 'FAULT') return CAPACITY;
-  return isNewDenial(JSON.stringify(failed.contexts ?? [])) ? PERMISSION : undefined;
+  const details = JSON.stringify(failed.contexts ?? []);
+  if (isNewDenial(details)) return PERMISSION;
+  return failed.phaseStatus === 'FAULT' && !WRONG_IMAGE.test(details) ? CAPACITY : undefined;
 }
 
 /**
@@ -158,5 +160,6 @@ export function classifyInvocation(error = '', cause = ''): TransientFailure | u
 }
 
 function isNewDenial(message: string): boolean {
-  return /Access_?Denied|not authorized to perform|unable to assume/i.test(message) && !/explicit deny/i.test(message);
+  const denial = /Access_?Denied|UnauthorizedOperation|not authorized to perform|unable to assume/i;
+  return denial.test(message) && !/explicit deny/i.test(message);
 }

@@ -290,6 +290,17 @@ describe('a build', () => {
     ['may not read its source yet', 'retried', reject('DOWNLOAD_SOURCE', 'AccessDenied: Access Denied')],
     ['is denied explicitly', 'final', reject('QUEUED', `${NOT_ALLOWED} with an explicit deny`)],
     ['lacks its image', 'final', reject('PROVISIONING', 'pull access denied for shop, repository does not exist')],
+    [
+      'faults because its image cannot run',
+      'final',
+      failInPhase({ ...PROVISIONING_FAULT, contexts: [{ statusCode: 'SINGLE_BUILD_CONTAINER_DEAD' }] }),
+    ],
+    ['may not join its VPC yet', 'retried', reject('PROVISIONING', 'Unexpected EC2 error: UnauthorizedOperation')],
+    [
+      'has run commands after an early fault',
+      'final',
+      { build: { buildStatus: 'FAULT', phases: [PROVISIONING_FAULT, { phaseType: 'POST_BUILD' }] } },
+    ],
     ['is denied in its first commands', 'final', reject('INSTALL', NOT_ALLOWED)],
     ['faults in its commands', 'final', failInPhase({ phaseType: 'BUILD', phaseStatus: 'FAULT' })],
     ['faults in no known phase', 'final', { build: { buildStatus: 'FAULT' } }],

@@ -3,14 +3,14 @@ import type { Build, BuildPhase, StatusType } from '@aws-sdk/client-codebuild';
 import type { Task } from '@aws-sdk/client-ecs';
 import type { Course } from './ledger';
 
-/** The shell of `dump | upload` survives its first process: https://github.com/aws/amazon-ecs-agent/issues/2467 */
+/** A process was killed, and the container has survived it: https://github.com/aws/amazon-ecs-agent/issues/2467 */
 export const OUT_OF_MEMORY: Course = {
   task: {
     containers: [{ name: 'app', exitCode: 0, reason: 'OutOfMemoryError: Container killed due to memory usage' }],
   },
 };
 
-/** No agent reports an exit code: https://docs.aws.amazon.com/AmazonECS/latest/developerguide/stopped-task-errors.html */
+/** No agent reports an exit code: https://github.com/apache/airflow/pull/4039 */
 export const LOST_HOST: Course = {
   task: {
     stopCode: 'TerminationNotice',
@@ -24,7 +24,7 @@ export const failToStart = (stoppedReason: string, task: Task = {}): Course => (
   task: { startedAt: undefined, containers: [{ name: 'app' }], stopCode: 'TaskFailedToStart', stoppedReason, ...task },
 });
 
-/** https://docs.aws.amazon.com/AmazonECS/latest/developerguide/request-throttling.html describes the limits behind it. */
+/** https://docs.aws.amazon.com/AmazonECS/latest/developerguide/operating-at-scale-dealing-with-throttles.html */
 export const THROTTLED_INTERFACE = failToStart(
   'Rate limit exceeded while preparing network interface to be attached to instance',
 );
@@ -46,7 +46,7 @@ export const FAULT_OF_EC2 = {
     'Error retrieving security group information for [sg-1]: An internal error has occurred (ErrorCode: InternalError)',
 };
 
-/** A build whose earlier phases have succeeded: https://docs.aws.amazon.com/codebuild/latest/userguide/view-build-details.html */
+/** A build whose earlier phases have succeeded: https://docs.aws.amazon.com/codebuild/latest/userguide/view-build-details-phases.html */
 export function failInPhase(failed: BuildPhase, build: Build = {}): Course {
   const order = ['SUBMITTED', 'QUEUED', 'PROVISIONING', 'DOWNLOAD_SOURCE', 'INSTALL', 'PRE_BUILD', 'BUILD'] as const;
   const earlier = order.slice(

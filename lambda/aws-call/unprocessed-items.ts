@@ -6,6 +6,7 @@
  */
 import type { SentCall } from '../../src/wire/aws-call';
 import { FailureInResponse, isThrottled, matches } from '../shared/aws/errors';
+import { formatError } from '../shared/reason';
 import { toRecord } from '../shared/values';
 
 /** The field of the response, and the name of the error. */
@@ -31,25 +32,24 @@ export async function sendUnprocessedItems(response: unknown, { call, resend, re
     return last;
   };
 
+  const retryErrorCodesMatching = [UNPROCESSED_ITEMS, call.retryErrorCodesMatching].filter(Boolean).join('|');
   try {
-    const persistent = { ...call, ignoreErrorCodesMatching: undefined, retryErrorCodesMatching: UNPROCESSED_ITEMS };
-    return await retry(persistent, sendRest);
+    return await retry({ ...call, ignoreErrorCodesMatching: undefined, retryErrorCodesMatching }, sendRest);
   } catch (error) {
-    // If the table can process none of the items, it throttles the whole call.
-    if (!matches(UNPROCESSED_ITEMS, error) && !isThrottled(error)) throw error;
     if (matches(call.ignoreErrorCodesMatching, { name: UNPROCESSED_ITEMS })) return last;
-    throw createFailure(last);
+    // Under its own name, the error could be ignored, or count as a rejection that has changed nothing.
+    const lacksCapacity = matches(UNPROCESSED_ITEMS, error) || isThrottled(error);
+    throw createFailure(last, lacksCapacity ? ADD_CAPACITY : `The rest has failed: ${formatError(error)}`);
   }
 }
+
+const ADD_CAPACITY = "Increase the write capacity of the table and its indexes, or the call's timeout, and try again.";
 
 function countItems(response: unknown): number {
   return Object.values(toRecord(toRecord(response)[UNPROCESSED_ITEMS])).flat().length;
 }
 
-function createFailure(response: unknown): FailureInResponse {
-  return new FailureInResponse(
-    UNPROCESSED_ITEMS,
-    `DynamoDB has processed all but ${countItems(response)} of the items. Increase the write capacity of the table ` +
-      'and its indexes, and try again.',
-  );
+function createFailure(response: unknown, details = ''): FailureInResponse {
+  const message = `DynamoDB has processed all but ${countItems(response)} of the items. ${details}`;
+  return new FailureInResponse(UNPROCESSED_ITEMS, message.trim());
 }

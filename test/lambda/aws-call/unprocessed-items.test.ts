@@ -4,7 +4,7 @@ import { toRecord } from '../../../lambda/shared/values';
 import { succeeded } from '../../../local';
 import { DynamoDb } from '../../support/fakes/dynamodb';
 
-useSimulatedAws();
+const aws = useSimulatedAws();
 let table: DynamoDb;
 
 beforeEach(async () => {
@@ -74,6 +74,16 @@ test.each([undefined, 'UnprocessedItems', '.*'])(
   },
 );
 
+test('an error for the rest fails the call, although the call ignores that error', async () => {
+  delete process.env.AWS_ENDPOINT_URL_DYNAMODB;
+  const tooLarge = { error: 'ItemCollectionSizeLimitExceededException', message: 'The collection is full' };
+  aws.respond = () => (aws.calls.length === 1 ? { UnprocessedItems: { plans: [put('large')] } } : tooLarge);
+
+  const { reason } = await aResource().create({ create: putAll({ ignoreErrorCodesMatching: 'ItemCollection' }) });
+
+  expect(reason).toMatch(/all but 1 of the items\. The rest has failed: The collection is full.*\(UnprocessedItems\)/);
+});
+
 describe('if items remain', () => {
   beforeEach(() => throttle(1, 0));
 
@@ -82,7 +92,7 @@ describe('if items remain', () => {
 
     expect(reason).toContain(
       'DynamoDB has processed all but 2 of the items. Increase the write capacity of the table and ' +
-        'its indexes, and try again. (UnprocessedItems)',
+        "its indexes, or the call's timeout, and try again. (UnprocessedItems)",
     );
   });
 

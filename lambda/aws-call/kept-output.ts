@@ -32,7 +32,7 @@ function respond({ properties, oldProperties, log }: ResourceRequest, physicalId
   // This is no failure, because the template may not read the output. If it does, CloudFormation fails.
   log.warn(
     source === DEPLOY_TASK_TYPE
-      ? `The job has not run since ${keptOutput} became an output. If the stack reads it, put a new value into rerunOn, which runs the job again.`
+      ? `The job has not run since ${keptOutput} became an output. If the stack reads it, put a new value into rerunOn, which runs the job again. So would removing that value later.`
       : `No call has returned ${keptOutput} since it became an output. If the stack reads it, check the path, or add an onRead that returns it.`,
   );
   return {};

@@ -23,7 +23,7 @@ def endpoint(monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
     server.stop()
 
 
-def test_the_first_resource_is_created_replaced_checked_and_destroyed_as_printed(tmp_path: Path, endpoint: str) -> None:
+def test_the_first_resource_is_deployed_replaced_checked_and_tested_as_printed(tmp_path: Path, endpoint: str) -> None:
     def run(*command: object) -> str:
         # The user's own cache may have AWS packages.
         env = {**os.environ, "CDK_OUTDIR": "cdk.out", "XDG_CACHE_HOME": str(tmp_path / ".cache")}
@@ -41,10 +41,16 @@ def test_the_first_resource_is_created_replaced_checked_and_destroyed_as_printed
         found = ssm.get_parameters_by_path(Path="/shop", WithDecryption=True)["Parameters"]
         return {parameter["Name"]: len(parameter["Value"]) for parameter in found}
 
-    (tmp_path / "handler").mkdir()
-    for name, code in re.findall(r"```py\n# (\S+)\n(.*?)```", Path("getting-started-python.md").read_text(), re.DOTALL):
+    def run_printed(program: str, *options: object) -> str:
+        [arguments] = re.findall(rf"^{program} (.*)$", page, re.MULTILINE)
+        return run(COMMAND.with_name(program), *arguments.split(), *options)
+
+    page = Path("getting-started-python.md").read_text()
+    run("sh", "-ec", re.findall(r"^mkdir .*\ntouch .*$", page, re.MULTILINE)[0])
+    for name, code in re.findall(r"```py\n# (\S+)\n(.*?)```", page, re.DOTALL):
         (tmp_path / name).write_text(code.replace("http://127.0.0.1:4566", endpoint))
 
+    assert "no issues found in 5 source files" in run_printed("mypy", "--config-file", Path("pyproject.toml").resolve())
     assert {deploy(): 32} == measure_passwords()
 
     app = tmp_path / "app.py"
@@ -56,6 +62,7 @@ def test_the_first_resource_is_created_replaced_checked_and_destroyed_as_printed
 
     run(COMMAND, "destroy", "cdk.out", "--state", "local.json")
     assert "breaks no rule" in run(COMMAND, "check", "cdk.out", "--example", '{"size": 48}', "--endpoint", endpoint)
+    assert "1 passed" in run_printed("pytest")
     assert measure_passwords() == {}
 
     # This needs aws-cdk-lib, which the command takes from its wheel.

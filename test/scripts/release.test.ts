@@ -68,7 +68,8 @@ describe('the README for registries', () => {
 
   describe.each([
     ['README.md', /^npm install .*cdk-custom-resource-kit(?: |$)/m],
-    ['python/README.md', /^pip install cdk-custom-resource-kit-handler$/m],
+    ['README.md', /`pip install cdk-custom-resource-kit cdk-custom-resource-kit-handler`/],
+    ['python/README.md', /^pip install cdk-custom-resource-kit cdk-custom-resource-kit-handler$/m],
   ])('from %s', (page, command) => {
     const readme = render(readFileSync(page, 'utf8'), page);
 

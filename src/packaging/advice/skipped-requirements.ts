@@ -15,7 +15,12 @@ export function findSkippedRequirements(source: PythonSource): Warning[] {
   const files = chosen === undefined ? listCandidates(resolvePath(source.pythonFile), root) : [chosen];
 
   return files.filter(listsPackages).flatMap((file) => {
-    const fixes = listFixes(file, file === chosen || path.dirname(file) === root);
+    const fixes = listFixes(file);
+    if (file !== chosen && path.dirname(file) !== root) {
+      fixes.push('Set requirements to that file, because it is not directly in root.');
+    } else if (file !== chosen && isToml(file) && isFile(path.join(root, 'requirements.txt'))) {
+      fixes.push('Delete the empty requirements.txt beside it, which takes precedence.');
+    }
     if (fixes.length === 0) return [];
 
     const message =
@@ -40,14 +45,13 @@ function listsPackages(file: string): boolean {
   return listStrings(parseToml(text, 'project').dependencies).length > 0;
 }
 
-function listFixes(file: string, isInPlace: boolean): string[] {
+function listFixes(file: string): string[] {
   const name = path.basename(file);
   const fixes: string[] = [];
   if (name !== name.toLowerCase()) fixes.push(`Rename it to ${name.toLowerCase()}.`);
   if (isToml(file) && readText(file).includes('\r')) {
     fixes.push('Save it with LF line endings, because TOML does not allow CR.');
   }
-  if (!isInPlace) fixes.push('Set requirements to that file, because it is not directly in root.');
   return fixes;
 }
 

@@ -119,6 +119,7 @@ describe('installing', () => {
     test.each([
       ['-r "my base.txt"', 'my base.txt'],
       ["--requirement='my base.txt'", 'my base.txt'],
+      ['-r my\\ base.txt', 'my base.txt'],
       [`-r "ann's.txt"`, "ann's.txt"],
     ])('after %s, an edit of that file is installed', (line, name) => {
       const install = (pin: string): string[] => listPackages(bundle({ 'requirements.txt': line, [name]: pin }));

@@ -99,7 +99,7 @@ export function classifyStoppedTask(task: Task): TransientFailure | undefined {
 const BEFORE_COMMANDS: readonly unknown[] = ['SUBMITTED', 'QUEUED', 'PROVISIONING', 'DOWNLOAD_SOURCE'];
 const WITH_COMMANDS: readonly unknown[] = ['INSTALL', 'PRE_BUILD', 'BUILD', 'POST_BUILD'];
 
-/** The project's image is missing, or cannot run: https://github.com/aws/aws-codebuild-docker-images/issues/786 */
+/** The project's image is missing, or cannot run, as in https://github.com/kalrish/aws-csgo/issues/6 */
 const WRONG_IMAGE = /BUILD_CONTAINER_UNABLE_TO_PULL_IMAGE|SINGLE_BUILD_CONTAINER_DEAD/;
 
 /** @param failed the build's first phase that has not succeeded */

@@ -10,10 +10,10 @@ import enum
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ._cdk_receiving import receive
 from ._cdk_spelling import has_spelling, is_url
-from ._cdk_tokens import contains_token, is_token
-from ._fields import find_annotation, find_key, is_model, list_field_names, match_fields
-from ._properties import Parser, convert_to_json
+from ._fields import find_key, is_model, list_accepted_names, list_field_names, match_fields
+from ._properties import convert_to_json
 
 
 class Arrival(NamedTuple):
@@ -40,49 +40,7 @@ class Arrival(NamedTuple):
 def list_arrivals(kind: Any, given: Mapping[str, object], properties: dict[str, object]) -> list[Arrival]:
     """:param properties: the JSON form of `given`"""
     keys = [key for key, member in given.items() if any(_pair(member, None, key))]
-    if not keys:
-        return []
-
-    if not contains_token(properties):
-        return list(_pair(given, _receive(kind, properties), "properties"))
-
-    # The class's own validators must wait for the tokens, so each field is parsed without it.
-    names = {key: name for name, key in match_fields(kind, given).items()}
-    fields = {key: _receive_field(kind, names[key], key, properties[key]) for key in keys if key in names}
-    return list(_pair(given, fields, "properties"))
-
-
-def _receive_field(kind: Any, name: str, key: str, value: object) -> object:
-    if not is_model(kind):
-        return _receive(find_annotation(kind, name), value)
-
-    from pydantic import create_model
-
-    field = kind.model_fields[name]
-    definition: Any = {name: (field.annotation, field)}
-    try:
-        model = create_model(kind.__name__, __config__=kind.model_config, **definition)
-    except Exception:
-        return None
-    return getattr(_receive(model, {key: value}), name, None)
-
-
-def _receive(kind: Any, value: object) -> object:
-    parser = Parser()
-    received = parser.parse(kind, _deploy(value))
-    return None if parser.issues else received
-
-
-def _deploy(value: object) -> object:
-    """Returns a value as a request has it. A token that is no string gets a stand-in of its type."""
-    if is_token(value) and not isinstance(value, (str, list)):
-        return 1 if isinstance(value, float) else "true"
-    if isinstance(value, dict):
-        return {key: _deploy(member) for key, member in value.items()}
-    if isinstance(value, list):
-        return [_deploy(element) for element in value]
-    # JavaScript has one type of number.
-    return int(value) if isinstance(value, float) and value.is_integer() else value
+    return list(_pair(given, receive(kind, properties, keys), "properties")) if keys else []
 
 
 def _pair(given: Any, received: Any, path: str) -> Iterator[Arrival]:
@@ -97,12 +55,11 @@ def _pair(given: Any, received: Any, path: str) -> Iterator[Arrival]:
         yield from _pair_members(given, received, path)
     elif is_instance(given):
         yield Arrival(path, given, received)
-        for name, member in list_members(given).items():
-            yield from _pair(member, getattr(received, name, None), f"{path}.{name}")
+        yield from _pair_members(list_members(given), received, path)
 
 
 def _pair_members(given: Mapping[Any, object], received: Any, path: str) -> Iterator[Arrival]:
-    """A dict may arrive as an instance or a TypedDict, whose fields can have another spelling than its keys."""
+    """They may arrive in an instance or a TypedDict, whose fields can have another spelling than the keys."""
     members = _stringify_keys(given)
     if is_instance(received):
         names = {key: name for name, key in match_fields(type(received), members).items()}
@@ -131,8 +88,15 @@ def is_instance(value: object) -> bool:
 
 
 def list_members(instance: object) -> dict[str, object]:
-    fields = {name: getattr(instance, name) for name in list_field_names(type(instance)) or []}
+    """Returns the fields by the names of their properties, and a model's extra members."""
+    fields = {key: getattr(instance, name) for name, key in list_property_names(type(instance)).items()}
     return {**fields, **(getattr(instance, "model_extra", None) or {})}
+
+
+def list_property_names(kind: Any) -> dict[str, str]:
+    """Returns the name under which a class accepts each of its fields, which may be an alias."""
+    config = kind.model_config if is_model(kind) else None
+    return {name: list_accepted_names(kind, name, config)[0] for name in list_field_names(kind) or []}
 
 
 def _find_class(instance: object) -> object:

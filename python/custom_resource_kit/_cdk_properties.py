@@ -6,16 +6,15 @@ import dataclasses
 import enum
 import re
 from collections.abc import Mapping, Sequence
-from datetime import date
 from typing import Any, NamedTuple
-from uuid import UUID
 
 from aws_cdk import Aws
 
-from ._cdk_arrival import Arrival, is_instance, list_arrivals, list_members
+from ._cdk_arrival import Arrival, is_instance, list_arrivals, list_members, list_property_names
+from ._cdk_defaults import may_differ_in_each_run
 from ._cdk_spelling import has_spelling, hides_token, sort_elements, spell_scalar
 from ._cdk_tokens import contains_token, is_jsii_object, is_token
-from ._fields import Renamer, is_model, list_accepted_names, list_field_names, match_fields
+from ._fields import Renamer, is_model, match_fields
 from ._properties import Parser, convert_to_json, describe_type, is_required
 
 _MANGLED_TOKEN = re.compile(r"\$\{(?:token|TOKEN)\[[\w.:-]+\.\d+\]\}")
@@ -24,7 +23,7 @@ _MANGLED_TOKEN = re.compile(r"\$\{(?:token|TOKEN)\[[\w.:-]+\.\d+\]\}")
 _VALIDATOR_ERRORS = ("value_error", "assertion_error")
 """What a validator's `ValueError` and `assert` become: https://docs.pydantic.dev/latest/errors/validation_errors/"""
 
-_PASS_JSON = "pass a string or a list, with typing.cast, and a dict in place of any instance around it"
+_PASS_JSON = "pass a string or a list, with typing.cast, and a dict in place of the enclosing instance"
 
 
 class Prepared(NamedTuple):
@@ -51,7 +50,7 @@ def prepare_properties(kind: type, given: Mapping[str, object], tags_property: s
 
     arrivals = list_arrivals(kind, given, tagged)
     issues = [
-        f"{one.path} is {describe_type(one.given)}, but the handler would get another value "
+        f"{one.path} is {describe_type(one.given)}, but the handler may get another value "
         f"(declare exactly that type in a pydantic model, or {_PASS_JSON})"
         for one in arrivals
         if one.is_unequal_value
@@ -115,13 +114,14 @@ class _Converter:
     def _convert_instance(self, record: Any, path: str) -> dict[str, object]:
         """The instance has run its validators, and the handler runs them again."""
         kind = type(record)
-        fields = {key: getattr(record, name) for name, key in list_property_names(kind).items()}
-        converted = self.convert_record(kind, {**fields, **(getattr(record, "model_extra", None) or {})}, path)
-        fix = "pass a constant" if is_model(kind) else "remove the default, and pass a constant"
+        fields = list_property_names(kind)
+        converted = self.convert_record(kind, list_members(record), path)
+
         self.issues += [
-            f"{path}.{name} has a default UUID or date, which can differ in each synthesis ({fix})"
-            for name in list_property_names(kind)
-            if _may_differ_in_each_run(record, name)
+            f"{path}.{name} may have a default UUID or date, which can differ in each synthesis (remove that default, "
+            "and pass a constant)"
+            for name in fields
+            if may_differ_in_each_run(record, name)
         ]
         if self.issues or contains_token(converted):
             return converted
@@ -148,35 +148,6 @@ def _find_problem(scalar: object) -> str | None:
     if isinstance(scalar, str) and _MANGLED_TOKEN.search(scalar):
         return "has a token whose case was changed (if a nested class does that, pass a dict)"
     return None
-
-
-def _may_differ_in_each_run(record: Any, name: str) -> bool:
-    """Whether a field may have got a value such as `uuid4()` or `date.today()` by default."""
-    value = getattr(record, name)
-    if not _holds_uuid_or_date(value):
-        return False
-    if is_model(type(record)):
-        return name not in record.model_fields_set
-
-    # A dataclass does not record which fields were passed. With pydantic, its default may be a `Field`.
-    field = record.__dataclass_fields__[name]
-    declared = field.default if hasattr(field.default, "default_factory") else field
-    if callable(declared.default_factory):
-        return declared.default_factory not in (list, tuple, dict, set, frozenset)
-    return value is declared.default
-
-
-def _holds_uuid_or_date(value: object) -> bool:
-    members = list_members(value) if is_instance(value) else value
-    if isinstance(members, (Mapping, list, tuple, set, frozenset)):
-        return any(map(_holds_uuid_or_date, members.values() if isinstance(members, Mapping) else members))
-    return isinstance(value, (UUID, date))
-
-
-def list_property_names(kind: Any) -> dict[str, str]:
-    """Returns the name under which a class accepts each of its fields, which may be an alias."""
-    config = kind.model_config if is_model(kind) else None
-    return {name: list_accepted_names(kind, name, config)[0] for name in list_field_names(kind) or []}
 
 
 def _is_none_if_omitted(kind: Any, name: str) -> bool:

@@ -44,7 +44,9 @@ class Parser:
         if kind in (str, bool, int, float, types.NoneType):
             return self._parse_scalar(kind, value, path)
         if origin not in (dict, Mapping) and list_field_names(kind) is None:
-            self.issues.append(f"{path} is declared as {kind}, which is not JSON (declare a str, or use pydantic)")
+            self.issues.append(
+                f"{path} is declared as {kind}, which is not JSON (declare a str, or use a pydantic model)"
+            )
             return value
         if not isinstance(value, dict):
             return self._reject("a dict", value, path)

@@ -18,9 +18,9 @@ except ModuleNotFoundError as error:
         name=error.name,
     ) from error
 
-from ._cdk_arrival import Arrival
+from ._cdk_arrival import Arrival, list_property_names
 from ._cdk_outputs import Output, OutputTokens, list_outputs
-from ._cdk_properties import list_property_names, prepare_properties
+from ._cdk_properties import prepare_properties
 from ._fields import list_field_names
 
 __all__ = ["Resource", "define_construct"]
@@ -97,8 +97,10 @@ def _warn_of_other_classes(resource: Construct, arrivals: Sequence[Arrival]) -> 
             "cdk-custom-resource-kit:arrivesAsOtherClass",
             f"{path} is an instance of {given}, but the handler gets one of {received}, because a template has only "
             f"the fields. Name {given} in the field's type, and give it a field that {received} lacks, such as "
-            f'kind: Literal["{given.lower()}"] = "{given.lower()}". Under replace_on, the new field can replace a '
-            "deployed thing, so first deploy the resource with removal_policy=RemovalPolicy.RETAIN.",
+            f'kind: Literal["{given.lower()}"] = "{given.lower()}" (with pydantic, 2.8 or later). Under replace_on, '
+            "the new field can replace a deployed thing, so first deploy the resource with "
+            "removal_policy=RemovalPolicy.RETAIN, and later delete the old thing yourself. If the handler does not "
+            "need the class, acknowledge this warning.",
         )
 
 

@@ -144,8 +144,8 @@ def test_the_template_equals_that_of_a_typed_custom_resource_and_no_validator_se
         ({"name": 5}, "properties.name.* string"),
         ({"name": "a", "hosts": "www"}, "properties.hosts.* list"),
         ({"name": Duration.days(1)}, "properties.name.* string"),
-        ({"name": date(2027, 1, 1)}, "properties.name is of type date, but the handler would get another value"),
-        ({"name": "a", "hosts": {"www"}}, "properties.hosts is of type set, but the handler would get another value"),
+        ({"name": date(2027, 1, 1)}, "properties.name is of type date, but the handler may get another value"),
+        ({"name": "a", "hosts": {"www"}}, "properties.hosts is of type set, but the handler may get another value"),
         ({"name": SecretStr("hunter2")}, "properties.name is a secret, which the template would show"),
     ],
 )

@@ -10,7 +10,7 @@ from aws_cdk.assertions import Annotations, Match
 from custom_resource_kit import Handler
 from custom_resource_kit.testing import LocalResource
 from defined import add, read_properties, receive
-from pydantic import BaseModel, Discriminator, Field, Tag, create_model
+from pydantic import BaseModel, Discriminator, Field, HttpUrl, Tag, create_model, field_validator
 
 
 def a_dataclass(class_name, **fields):
@@ -44,8 +44,9 @@ def test_a_member_that_arrives_as_another_class_gets_one_warning(stack, outer, i
     assert list_warnings(stack) == [
         "properties.rules[1] is an instance of Deny, but the handler gets one of Allow, because a template has only the "
         "fields. Name Deny in the field's type, and give it a field that Allow lacks, such as "
-        'kind: Literal["deny"] = "deny". Under replace_on, the new field can replace a deployed thing, so first deploy '
-        "the resource with removal_policy=RemovalPolicy.RETAIN. [ack: cdk-custom-resource-kit:arrivesAsOtherClass]"
+        'kind: Literal["deny"] = "deny" (with pydantic, 2.8 or later). Under replace_on, the new field can replace a '
+        "deployed thing, so first deploy the resource with removal_policy=RemovalPolicy.RETAIN, and later delete the old "
+        "thing yourself. If the handler does not need the class, acknowledge this warning. [ack: cdk-custom-resource-kit:arrivesAsOtherClass]"
     ]
 
 
@@ -135,6 +136,31 @@ def test_the_handlers_parser_decides_and_not_the_order(stack, name, hint, rule, 
 
     assert type(receive(kind, {"rule": read_properties(stack)["rule"]}).rule) is arrives
     assert len(list_warnings(stack)) == (0 if issubclass(arrives, type(rule)) else 1)
+
+
+@pytest.mark.parametrize("name", ["acme", Fn.import_value("Name")], ids=["literal", "token"])
+def test_a_validator_or_a_discriminator_of_the_field_can_choose_the_class(stack, name):
+    class Properties(BaseModel):
+        name: str
+        first: Public | Private
+        second: Annotated[Public, Tag("public")] | Annotated[Private, Tag("private")] = Field(discriminator=BY_RANGE)
+
+        @field_validator("first", mode="before")
+        @classmethod
+        def choose(cls, rule):
+            return Private(**rule) if rule["cidr"].startswith("10.") else rule
+
+    add(stack, Properties, name=name, first=Private(cidr="10.0.0.0/8"), second=Private(cidr="10.0.0.0/8"))
+
+    assert list_warnings(stack) == []
+
+
+def test_a_member_is_found_beside_a_token_that_its_parent_would_reject(stack):
+    hook = a_model("Hook", url=(HttpUrl,), rule=(Public | Private,))
+
+    add(stack, a_model("Properties", hook=(hook,)), hook={"url": Fn.import_value("Url"), "rule": Private(cidr="a")})
+
+    assert len(list_warnings(stack)) == 1
 
 
 def test_a_member_is_found_at_any_depth(stack):

@@ -1,6 +1,7 @@
 """How `define_construct` writes the values that JSON lacks, and which it rejects."""
 
 import dataclasses
+import ipaddress
 import re
 from datetime import date, datetime, time, timedelta, timezone
 from decimal import Decimal
@@ -120,7 +121,7 @@ def test_a_url_or_a_set_can_have_the_first_result_of_a_lookup(stack):
 PATH = Fn.import_value("Path")
 NUMBER = Token.as_number(Fn.import_value("Number"))
 HIDDEN = "which cannot hold a token or a dynamic reference"
-UNEQUAL = "but the handler would get another value"
+UNEQUAL = "but the handler may get another value"
 
 
 @beside_a_token
@@ -173,26 +174,87 @@ def test_in_a_nested_model_the_advised_dict_works(stack):
 
     assert (
         "properties.value.target_url is of type HttpUrl, which cannot hold a token or a dynamic reference (pass a "
-        "string or a list, with typing.cast, and a dict in place of any instance around it)."
+        "string or a list, with typing.cast, and a dict in place of the enclosing instance)."
     ) in str(failure.value)
     assert read_properties(stack) == {"value": {"target_url": stack.resolve(url), "secret": "arn"}}
 
 
-def test_a_validator_that_reads_the_spelling_differently_is_noticed(stack):
-    class Properties(BaseModel):
-        day: date
+@pytest.mark.parametrize("hook", [HookModel, HookClass, HookDict])
+def test_such_values_work_beside_a_token_that_their_class_would_reject(stack, hook):
+    typed = hook(target_url=HttpUrl("https://example.org/"), secret="arn", timeout=timedelta(seconds=1))
+    with_token = {"target_url": PATH, "secret": "arn", "timeout": timedelta(seconds=2)}
 
-        @field_validator("day", mode="before")
+    add(stack, a_model(dict[str, list[hook] | None]), value={"a": [typed, with_token]})
+
+    assert [one["timeout"] for one in read_properties(stack)["value"]["a"]] == [1, 2]
+
+
+def test_a_value_that_would_not_arrive_is_also_rejected_beside_such_a_token(stack):
+    hook = create_model("Hook", url=(HttpUrl, ...), day=(date | str, ...))
+
+    with pytest.raises(TypeError, match=rf"invalid: properties\.value\[0\]\.day is of type date, {UNEQUAL}"):
+        add(stack, a_model(list[hook]), value=[{"url": PATH, "day": DAY}])
+
+
+def test_a_hook_of_a_nested_model_that_rejects_a_token_does_not_fail_synthesis(stack):
+    class Network(BaseModel):
+        cidr: str
+
+        def model_post_init(self, context):
+            ipaddress.ip_network(self.cidr)
+
+    kind = dataclasses.make_dataclass("Properties", [("value", list[Network])])
+
+    add(stack, kind, value=[Network(cidr="10.0.0.0/8"), {"cidr": PATH}])
+
+    assert read_properties(stack) == {"value": [{"cidr": "10.0.0.0/8"}, {"cidr": stack.resolve(PATH)}]}
+
+
+@beside_a_token
+def test_a_validator_that_reads_the_spelling_differently_is_noticed(stack, name):
+    class Properties(BaseModel):
+        name: str
+        ttl: timedelta
+
+        @field_validator("ttl", mode="before")
         @classmethod
-        def parse(cls, value):
-            return datetime.strptime(value, "%Y-%d-%m").date()
+        def read_days(cls, value):
+            return timedelta(days=value) if isinstance(value, int) else value
 
     with pytest.raises(TypeError, match=UNEQUAL):
-        add(stack, Properties, day=DAY)
+        add(stack, Properties, name=name, ttl=timedelta(days=2))
+
+
+def test_beside_a_token_a_validator_may_need_another_field_and_aliases_may_be_generated(stack):
+    class Properties(BaseModel, frozen=True, extra="forbid", alias_generator=str.title):
+        name: str
+        day: date
+
+        @field_validator("day")
+        @classmethod
+        def check(cls, day, info):
+            assert info.data["name"]
+            return day
+
+    add(stack, Properties, name=PATH, day=DAY)
+
+    assert read_properties(stack)["day"] == "2027-01-03"
+
+
+@beside_a_token
+def test_in_a_strict_model_such_a_field_must_not_be_strict(stack, name):
+    def build(**options):
+        return create_model("Properties", __config__={"strict": True}, name=(str, ...), day=(date, Field(**options)))
+
+    with pytest.raises(TypeError, match=r"properties\.day: Input should be a valid date"):
+        add(stack, build(), name=name, day=DAY)
+
+    add(stack, build(strict=False), name=name, day=DAY)
+    assert read_properties(stack)["day"] == "2027-01-03"
 
 
 def test_a_dataclass_without_pydantic_cannot_declare_such_a_type(stack):
-    with pytest.raises(TypeError, match=r"properties\.value is declared as .*date.*or use pydantic"):
+    with pytest.raises(TypeError, match=r"properties\.value is declared as .*date.*or use a pydantic model"):
         add(stack, dataclasses.make_dataclass("Properties", [("value", date)]), value=DAY)
 
 
@@ -228,17 +290,39 @@ class EntryWithoutDefault:
     id: UUID
 
 
+@dataclasses.dataclass
+class FilledClass:
+    id: UUID | None = None
+
+    def __post_init__(self):
+        self.id = self.id or uuid4()
+
+
+class FilledModel(BaseModel):
+    id: UUID | None = None
+
+    @pydantic.model_validator(mode="after")
+    def fill(self):
+        self.id = self.id or uuid4()
+        return self
+
+
 @pytest.mark.parametrize(
-    ("entry", "fix", "advised"),
+    ("entry", "advised"),
     [
-        (EntryModel, "pass a constant", EntryModel),
-        (EntryFromImport, "remove the default, and pass a constant", EntryFromImport),
-        (EntryClass, "remove the default, and pass a constant", EntryWithoutDefault),
-        (EntryWithField, "remove the default, and pass a constant", EntryWithoutDefault),
+        (EntryModel, EntryModel),
+        (EntryFromImport, EntryFromImport),
+        (EntryClass, EntryWithoutDefault),
+        (EntryWithField, EntryWithoutDefault),
+        (FilledClass, dataclasses.make_dataclass("Optional", [("id", UUID | None, None)])),
+        (FilledModel, create_model("Optional", id=(UUID | None, None))),
     ],
 )
-def test_a_default_uuid_of_an_instance_is_rejected_and_a_constant_works(stack, entry, fix, advised):
-    issue = f"properties.value.id has a default UUID or date, which can differ in each synthesis ({fix})"
+def test_a_default_uuid_of_an_instance_is_rejected_and_a_constant_works(stack, entry, advised):
+    issue = (
+        "properties.value.id may have a default UUID or date, which can differ in each synthesis (remove that default, "
+        "and pass a constant)"
+    )
 
     with pytest.raises(TypeError, match=re.escape(issue)):
         add(stack, a_model(entry), value=entry())
@@ -259,7 +343,7 @@ def test_a_default_uuid_of_an_instance_is_rejected_and_a_constant_works(stack, e
 def test_a_default_is_also_rejected_if_it_is_a_date_or_contains_one_of_them(stack, hint, default):
     entry = create_model("Entry", part=(hint, Field(default_factory=default)))
 
-    with pytest.raises(TypeError, match=r"properties\.value\.part has a default UUID or date"):
+    with pytest.raises(TypeError, match=r"properties\.value\.part may have a default UUID or date"):
         add(stack, a_model(entry), value=entry())
 
 

@@ -1,0 +1,48 @@
+"""Finds the defaults of an instance that would change the template in each synthesis. Only an app imports this file."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from ._cdk_arrival import is_instance, list_members, list_property_names
+from ._fields import is_model
+
+
+def may_differ_in_each_run(instance: Any, name: str) -> bool:
+    """Whether a field may have got a value such as `uuid4()` or `date.today()` by default."""
+    kind, value = type(instance), getattr(instance, name)
+    if not _holds_uuid_or_date(value):
+        return False
+
+    field = kind.model_fields[name] if is_model(kind) else kind.__dataclass_fields__[name]
+    # The default of a dataclass's field may be pydantic's `Field`.
+    declared = field.default if hasattr(field.default, "default_factory") else field
+    if declared.default is None:
+        return _holds_uuid_or_date(_find_filled_value(instance, name))
+    if is_model(kind):
+        return name not in instance.model_fields_set
+
+    # A dataclass does not record which fields were passed.
+    if callable(declared.default_factory):
+        return declared.default_factory not in (list, tuple, dict, set, frozenset)
+    return value is declared.default
+
+
+def _find_filled_value(instance: object, name: str) -> object:
+    """Returns what `__post_init__` or a validator puts into a field that is not passed."""
+    omitted = list_property_names(type(instance))[name]
+    others = {key: member for key, member in list_members(instance).items() if key != omitted}
+    try:
+        return getattr(type(instance)(**others), name)
+    except Exception:
+        return None
+
+
+def _holds_uuid_or_date(value: object) -> bool:
+    members = list_members(value) if is_instance(value) else value
+    if isinstance(members, (Mapping, list, tuple, set, frozenset)):
+        return any(map(_holds_uuid_or_date, members.values() if isinstance(members, Mapping) else members))
+    return isinstance(value, (UUID, date))

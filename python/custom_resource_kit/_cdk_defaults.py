@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
@@ -36,7 +37,8 @@ def _find_filled_value(instance: object, name: str) -> object:
     omitted = list_property_names(type(instance))[name]
     others = {key: member for key, member in list_members(instance).items() if key != omitted}
     try:
-        return getattr(type(instance)(**others), name)
+        # A copy, because the class may also change the other members.
+        return getattr(type(instance)(**copy.deepcopy(others)), name)
     except Exception:
         return None
 

@@ -11,7 +11,15 @@ import typing
 from typing import Any
 
 from ._cdk_tokens import contains_token, is_token
-from ._fields import find_annotation, is_model, list_accepted_names, list_field_names, match_fields, unwrap
+from ._fields import (
+    find_annotation,
+    is_model,
+    is_qualifier,
+    list_accepted_names,
+    list_field_names,
+    match_fields,
+    unwrap,
+)
 from ._properties import Parser
 
 
@@ -49,6 +57,9 @@ def _strip_none(hint: Any) -> Any:
 
 def _receive_field(kind: Any, name: str, value: object, config: Any) -> object:
     hint = find_annotation(kind, name)
+    # Only a TypedDict can have a qualifier such as `NotRequired`.
+    while is_qualifier(typing.get_origin(hint)):
+        hint = typing.get_args(hint)[0]
     if not is_model(kind):
         return _receive_value(hint, value, config)
 

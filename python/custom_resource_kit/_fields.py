@@ -36,9 +36,12 @@ def unwrap(kind: Any) -> Any:
     if (aliased := getattr(kind, "__supertype__", None) or getattr(kind, "__value__", None)) is not None:
         return unwrap(aliased)
     origin = typing.get_origin(kind)
-    # The qualifiers come from typing_extensions in older versions of Python.
-    is_qualifier = getattr(origin, "_name", None) in ("Required", "NotRequired", "ReadOnly")
-    return unwrap(typing.get_args(kind)[0]) if origin is typing.Annotated or is_qualifier else kind
+    return unwrap(typing.get_args(kind)[0]) if origin is typing.Annotated or is_qualifier(origin) else kind
+
+
+def is_qualifier(origin: object) -> bool:
+    """The qualifiers come from typing_extensions in older versions of Python."""
+    return getattr(origin, "_name", None) in ("Required", "NotRequired", "ReadOnly")
 
 
 def find_key(given: Mapping[str, object], name: str, names: Collection[str] = ()) -> str | None:

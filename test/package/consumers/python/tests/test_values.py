@@ -14,7 +14,7 @@ import pytest
 from aws_cdk import Fn, Token
 from defined import add, read_properties, receive
 from pydantic import AnyUrl, BaseModel, Field, HttpUrl, PostgresDsn, SecretStr, create_model, field_validator
-from typing_extensions import TypedDict
+from typing_extensions import NotRequired, TypedDict
 
 ID = UUID("0F1E2D3C-4B5A-4978-8796-A5B4C3D2E1F0")
 DAY = date(2027, 1, 3)
@@ -80,7 +80,7 @@ class HookClass:
 class HookDict(TypedDict):
     target_url: HttpUrl
     secret: str
-    timeout: timedelta
+    timeout: NotRequired[timedelta]
 
 
 @pytest.mark.parametrize("hook", [HookModel, HookClass, HookDict])
@@ -242,12 +242,12 @@ def test_beside_a_token_a_validator_may_need_another_field_and_aliases_may_be_ge
 
 
 @beside_a_token
-def test_in_a_strict_model_such_a_field_must_not_be_strict(stack, name):
-    def build(**options):
-        return create_model("Properties", __config__={"strict": True}, name=(str, ...), day=(date, Field(**options)))
+def test_a_model_with_such_a_field_must_not_be_strict(stack, name):
+    def build(strict):
+        return create_model("Properties", __config__={"strict": strict}, name=(str, ...), day=(date, ...))
 
     with pytest.raises(TypeError, match=r"properties\.day: Input should be a valid date"):
-        add(stack, build(), name=name, day=DAY)
+        add(stack, build(strict=True), name=name, day=DAY)
 
     add(stack, build(strict=False), name=name, day=DAY)
     assert read_properties(stack)["day"] == "2027-01-03"
@@ -345,6 +345,18 @@ def test_a_default_is_also_rejected_if_it_is_a_date_or_contains_one_of_them(stac
 
     with pytest.raises(TypeError, match=r"properties\.value\.part may have a default UUID or date"):
         add(stack, a_model(entry), value=entry())
+
+
+def test_looking_for_a_default_leaves_the_instance_as_it_is(stack):
+    def note(self):
+        self.notes.append("seen")
+
+    fields = [("notes", list[str]), ("day", date | None, None)]
+    entry = dataclasses.make_dataclass("Entry", fields, namespace={"__post_init__": note})([], DAY)
+
+    add(stack, a_model(type(entry)), value=entry)
+
+    assert entry.notes == ["seen"]
 
 
 def test_other_defaults_of_an_instance_are_written_and_those_of_the_properties_are_not(stack):

@@ -62,12 +62,13 @@ test("a folder goes through a stack's lifecycle, beside another owner's files an
     stack.deploy((scope) => {
       const folder = addFolder(scope, files, { prefix });
       const bucket = s3.Bucket.fromBucketName(scope, 'ConfigBucket', 'site');
-      new BucketObject(scope, 'Config', {
+      const object = new BucketObject(scope, 'Config', {
         bucket,
         key: `${prefix}config.json`,
         source: ObjectSource.json({ deployment: deployments > 0 }),
       });
-      aSibling(scope, folder, String((deployments += 1)));
+      // An earlier failure could interrupt the object's replacement, which orphans the new object.
+      aSibling(scope, new DependencyGroup(folder, object), String((deployments += 1)));
     });
   const one = { 'index.html': 'one', 'a.js': 'a', 'docs/grüße %2B+#.html': 'hello', 'same.txt': 'same' };
   const two = { 'index.html': 'two', 'b.js': 'b', 'same.txt': 'same' };

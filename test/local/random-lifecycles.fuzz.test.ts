@@ -20,7 +20,7 @@ const CEILINGS = {
 
 /** The same, of the lifecycles without rollback. */
 const ATTEMPT_CEILINGS = {
-  // Not played. docs/operate/lost-things.md: after the retry of an interrupted Create, its Delete may delete the retry's thing.
+  // Not played. docs/internals/rare-losses.md: after the retry of an interrupted Create, its Delete may delete the retry's thing.
   'silent-attempt': 500,
 };
 

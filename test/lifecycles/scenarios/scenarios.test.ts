@@ -9,11 +9,13 @@ import { readPage } from '../../docs/readme/in-process-stack';
 testScenarios(TYPESCRIPT);
 testScenarios(RELAYED);
 
-test('each row of docs/write/changing-a-handler.md is followed', () => {
-  const [, ...rows] = readPage('write/changing-a-handler.md').match(/^\| .*/gm) ?? [];
-  const followed = new Set(SAFE_EDITS.map(({ row }) => row));
+test('each edit that the manual calls safe, or gives steps for, is followed', () => {
+  const pages = ['write/changing-a-handler.md', 'internals/rare-edits.md'].map(readPage).join('\n');
+  const withSteps = pages.split(/^## /m).filter((section) => /^1\. /m.test(section));
+  const headings = withSteps.map((section) => section.split('\n')[0]);
+  const safe = [...pages.matchAll(/^\* \*\*(.+?)[,.]?\*\*/gm)].map(([, title]) => title);
 
-  expect(rows).toEqual([...followed].map((row) => expect.stringContaining(`| ${row}`)));
+  expect(new Set([...safe, ...headings])).toEqual(new Set(SAFE_EDITS.map(({ title }) => title)));
 });
 
 describe('a marked difference', () => {

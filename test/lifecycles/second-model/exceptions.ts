@@ -24,7 +24,7 @@ export const CEILINGS = {
   'orphan-interrupted': 210,
   // CloudFormation has given up deleting it.
   'orphan-delete-failed': 0.2,
-  // docs/operate/lost-things.md: one process skips the rollback of a missing thing, and the other creates it.
+  // docs/internals/rare-losses.md: one process skips the rollback of a missing thing, and the other creates it.
   'orphan-split-rollback': 0.2,
 
   // Accepted: other outcomes.

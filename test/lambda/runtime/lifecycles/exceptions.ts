@@ -31,7 +31,7 @@ export const CEILINGS = {
   // Accepted: other outcomes.
   // docs/internals/planner.md: the runtime fails an Update instead of guessing, or because the thing is gone.
   'rejected-without-fault': 51,
-  // docs/operate/lost-things.md: once the stack has taken a retained thing back, CloudFormation's rollback treats that as
+  // docs/internals/rare-losses.md: once the stack has taken a retained thing back, CloudFormation's rollback treats that as
   // new, and sends a Delete. The runtime never deletes it on its own.
   'retained-deleted': 5,
   'retained-changed': 5.5,

@@ -1,7 +1,7 @@
 """Tests the library as Python users install it, from its wheel."""
 
 import pytest
-from aws_cdk import App, CfnOutput, Stack, Token
+from aws_cdk import App, CfnOutput, RemovalPolicy, Stack, Token
 from aws_cdk.assertions import Match, Template
 from example_database_users import DatabaseUser
 
@@ -21,6 +21,15 @@ def test_props_become_properties_and_outputs_become_attributes(stack):
     template.has_resource_properties("Custom::ExampleDatabaseUser", {"name": "bob", "connections": 10})
     template.has_output("Host", {"Value": {"Fn::GetAtt": [logical_id, "host"]}})
     template.has_output("Port", {"Value": {"Fn::GetAtt": [logical_id, "port"]}})
+
+
+@pytest.mark.parametrize(("policy", "expected"), [(None, "Delete"), (RemovalPolicy.RETAIN, "Retain")])
+def test_a_user_is_deleted_unless_its_removal_policy_retains_it(stack, policy, expected):
+    DatabaseUser(stack, "User", user_name="bob", removal_policy=policy)
+
+    Template.from_stack(stack).has_resource(
+        "Custom::ExampleDatabaseUser", {"DeletionPolicy": expected, "UpdateReplacePolicy": expected}
+    )
 
 
 def test_all_users_of_a_stack_share_one_provider(stack):

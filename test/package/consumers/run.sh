@@ -87,7 +87,7 @@ migration() (
 python() {
   copy_app python
   cd "$work/python"
-  cp "$root"/docs/{start/getting-started-python,ready-made/{aws-call,deploy-task,bucket-*}}.md .
+  cp "$root"/docs/{start/getting-started-python,operate/lost-things,ready-made/{aws-call,deploy-task,bucket-*}}.md .
   python3 -m venv .venv
   .venv/bin/pip install --quiet --disable-pip-version-check --no-compile --requirement requirements.txt "$dist"/python/*.whl
   local log

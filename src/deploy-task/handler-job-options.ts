@@ -23,7 +23,9 @@ export interface HandlerJobOptions extends LambdaFunctionJobOptions {
   readonly database?: JobDatabase;
 
   /**
-   * The function's environment variables. A change makes the job run again.
+   * The function's environment variables.
+   *
+   * A change runs the job again, unless the value comes from another stack by a weak reference.
    *
    * Do not put secrets here. Use `secretArns` instead.
    *

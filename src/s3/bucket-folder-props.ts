@@ -56,7 +56,9 @@ export interface BucketFolderProps extends SharedFunctionProps {
   readonly bucket: s3.IBucket;
 
   /**
-   * The path of a local folder or zip archive. Symbolic links in a folder are followed.
+   * The path of a local folder or zip archive.
+   *
+   * Symbolic links in a folder are followed. A broken link, or one into an excluded folder, is not published.
    *
    * An archive from Windows or macOS works as it is. It cannot contain symbolic links, encrypted files or names that
    * are not UTF-8.

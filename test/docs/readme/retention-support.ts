@@ -31,8 +31,6 @@ const CONTRACT = `
 /** The author's module: the page's class, with the contract and the imports that the page takes for granted. */
 export const AUTHORS_MODULE = `
   import { RemovalPolicy } from 'aws-cdk-lib';
-  import type { ContractInput } from 'cdk-custom-resource-kit/contract';
-  import { defineConstruct, type PropsOf } from 'cdk-custom-resource-kit/typed';
   import type { Construct } from 'constructs';
   ${CONTRACT}
   ${findSample('export class Database')}

@@ -89,9 +89,9 @@ describe("an author's default", () => {
 
 describe('with RETAIN', () => {
   const named =
-    (name: string | undefined): Define =>
+    (name: string | undefined, id = 'Orders'): Define =>
     (stack) => {
-      const { host } = new Database(stack, 'Orders', { provider: aDatabaseProvider(stack), name });
+      const { host } = new Database(stack, id, { provider: aDatabaseProvider(stack), name });
       new CfnOutput(stack, 'Host', { value: host });
     };
 
@@ -134,6 +134,18 @@ describe('with RETAIN', () => {
     const { outputs } = succeeded(await cloudFormation.deploy());
 
     expect([outputs.Host, listRows()]).toEqual(['orders', { orders: ROWS }]);
+  });
+
+  test.each([
+    ['fails on the taken name', 'orders', 'UPDATE_ROLLBACK_COMPLETE', [ROWS]],
+    ['gets an empty thing, if that is named by its default ID', undefined, 'UPDATE_COMPLETE', ['', ROWS]],
+  ])('a renamed construct %s, and the data outlives the stack', async (_name, name, status, rows) => {
+    const { cloudFormation, listRows } = await aFilledStack(named(name));
+
+    const renamed = await cloudFormation.deploy('Shop', { assembly: synthesize(named(name, 'Sales')) });
+    succeeded(await cloudFormation.destroy());
+
+    expect([renamed.status, Object.values(listRows()).sort()]).toEqual([status, rows]);
   });
 
   test('a re-created nested stack fails on the taken name, and loses nothing', async () => {

@@ -102,7 +102,8 @@ export class Monitor {
     const { settled, layerHints, behindProvider } = this.stack;
     const outputHint = await findOutputHint(result, this.getCloudFormation(), behindProvider);
     const layerHint = layerHints.find(result.reason);
-    const hints = listStackHints(result, this.operation, { settled, layerHint, outputHint });
+    const newRetained = await this.getCloudFormation().listNewRetained(result.stackName);
+    const hints = listStackHints(result, this.operation, { settled, layerHint, outputHint, newRetained });
 
     this.reporter.result(result, hints);
     this.stack = this.createCollectors();

@@ -1,4 +1,4 @@
-/** Chooses the hints that precede a stack's result. Except for `--stand-in`, only the first that applies is shown. */
+/** Chooses the hints that precede a stack's result. Of those in `findHint`, only the first that applies is shown. */
 import { MISSING_FILE } from './layer-hint';
 import { findRenameHint, mayBeFailedRename } from './renames';
 import { findStandInHint, StandInHintOptions } from './stand-in-hint';
@@ -22,6 +22,8 @@ interface Observed {
   readonly layerHint?: string;
   /** Is set if the stack has failed for a missing output. */
   readonly outputHint?: string;
+  /** The new resources of a paused stack that have `RETAIN`. */
+  readonly newRetained?: readonly string[];
 }
 
 const ASSET_HINT = 'As in Lambda, a function has only the files and packages in its asset, and none of your project.';
@@ -34,7 +36,7 @@ const SERVICE_TOKEN_HINT =
   'A RelayProvider whose path has changed also needs its old aliasName.';
 
 export function listStackHints(result: StackResult, options: HintOptions, observed: Observed): readonly string[] {
-  const hints = [findHint(result, options, observed), findStandInHint(result, options)];
+  const hints = [findHint(result, options, observed), findRetainHint(observed), findStandInHint(result, options)];
   return hints.filter((hint) => hint !== undefined);
 }
 
@@ -46,6 +48,14 @@ function findHint(result: StackResult, options: HintOptions, observed: Observed)
     findStuckStackHint(result, options) ??
     findChangedIdHint(result) ??
     (result.failed ? findLogsHint(result, options) : findSuccessHint(result, options, observed))
+  );
+}
+
+function findRetainHint({ newRetained = [] }: Observed): string | undefined {
+  if (newRetained.length === 0) return undefined;
+  return (
+    `Despite RETAIN, rollback and cdk rollback delete the new resources [${newRetained.join(', ')}]. ` +
+    'To keep them, retry with --no-rollback instead.'
   );
 }
 

@@ -3,7 +3,7 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/stack-failure-options.html
  */
-import { deleteResources } from './delete-stack';
+import { deleteResources, Retains, retainsNew } from './delete-stack';
 import { StackFailure, StackOperation, Step } from './operation';
 import { evaluateOutputs } from './outputs';
 import { Plan } from './plan';
@@ -28,8 +28,8 @@ export async function createStack(operation: StackOperation): Promise<string | u
  */
 export async function rollBackCreation(operation: StackOperation, reason: string): Promise<string | undefined> {
   operation.stackStatus('ROLLBACK_IN_PROGRESS', reason);
-  // `RetainExceptOnCreate` does not retain resources that the failed creation added.
-  const failed = await deleteResources(operation, { phase: 'rollback', retains: (policy) => policy === 'Retain' });
+  const retains: Retains = (policy) => retainsNew(operation, policy);
+  const failed = await deleteResources(operation, { phase: 'rollback', retains });
   const failure = failed.length === 0 ? undefined : describeFailedResources('delete', failed);
   operation.stackStatus(failure === undefined ? 'ROLLBACK_COMPLETE' : 'ROLLBACK_FAILED', failure);
   return failure;

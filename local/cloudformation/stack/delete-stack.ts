@@ -45,6 +45,11 @@ export type Retains = (policy: DeletionPolicy, logicalId: string) => boolean;
 /** Whether the policy retains a thing that existed before the operation. */
 export const retainsByPolicy: Retains = (policy) => policy === 'Retain' || policy === 'RetainExceptOnCreate';
 
+/** Whether a rollback retains a thing that was created since the last stable state. `RetainExceptOnCreate` never does. */
+export function retainsNew({ settings }: StackOperation, policy: DeletionPolicy): boolean {
+  return policy === 'Retain' && settings.retainExceptOnCreate !== true;
+}
+
 export interface Deletion {
   readonly phase: Phase;
   readonly retains: Retains;

@@ -7,7 +7,7 @@
  * stack. Failure rules are not called for it: it fails when one of its resources fails.
  */
 import { createResources } from './create-stack';
-import { deleteStack, Retains, retainsByPolicy } from './delete-stack';
+import { deleteStack, Retains, retainsByPolicy, retainsNew } from './delete-stack';
 import { checkUpdate } from './descriptions';
 import { StackOperation } from './operation';
 import { findExportConflict } from './outputs';
@@ -103,10 +103,10 @@ export class NestedStackProvider implements ResourceProvider {
       this.uncreated.has(stack.stackId) ||
       this.findExisting(stack.stackId)?.update?.created.has(logicalId) === true;
     if (isNew) this.uncreated.add(physicalId);
-    // `RetainExceptOnCreate` does not retain resources that were created since the last stable state.
-    const retains: Retains = isNew ? (policy) => policy === 'Retain' : retainsByPolicy;
 
-    const failure = conflict ?? (await deleteStack(this.settings.operation(child), { phase, retains }));
+    const operation = this.settings.operation(child);
+    const retains: Retains = isNew ? (policy) => retainsNew(operation, policy) : retainsByPolicy;
+    const failure = conflict ?? (await deleteStack(operation, { phase, retains }));
     if (failure === undefined) return gone;
 
     // https://github.com/aws-ia/taskcat/issues/414

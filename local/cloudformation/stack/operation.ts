@@ -50,6 +50,8 @@ export interface OperationSettings extends StackSimulatorSettings, SsmSource {
   readonly disableRollback?: boolean;
   /** Whether the root stack fails once all its resources have succeeded. */
   readonly forceRollback?: boolean;
+  /** The option of `RollbackStack` that deletes new resources even if their policy is `Retain`. */
+  readonly retainExceptOnCreate?: boolean;
 }
 
 /** Why a stack's creation or update failed. */

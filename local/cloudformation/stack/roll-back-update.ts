@@ -6,7 +6,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-monitor-stack.html
  */
 import { rollBackCreation } from './create-stack';
-import { cleanUp, sortForDeletion, filterRemoved, skipRetained } from './delete-stack';
+import { cleanUp, sortForDeletion, filterRemoved, retainsNew, skipRetained } from './delete-stack';
 import { StackOperation, UpdateKind } from './operation';
 import { ResourceState, StackState, UnfinishedUpdate } from './stack-state';
 import { STACK_TYPE } from '../events/stack-event';
@@ -71,11 +71,8 @@ export async function cleanUpRollback(
   for (const { logicalId } of added) stack.resources.delete(logicalId);
 
   const things = sortForDeletion(filterRemoved(stack, [...surplus, ...added]), plan);
-  // `RetainExceptOnCreate` does not retain resources that this update created.
-  const due = skipRetained(
-    operation,
-    things,
-    (thing) => (created.has(thing.logicalId) ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain',
+  const due = skipRetained(operation, things, ({ logicalId, deletionPolicy, updateReplacePolicy }) =>
+    created.has(logicalId) ? retainsNew(operation, deletionPolicy) : updateReplacePolicy === 'Retain',
   );
   await cleanUp(operation, plan, due);
 

@@ -15,6 +15,7 @@ import { toAppStack } from './select-stack';
 import { createPlanWithSsm } from './ssm-parameters';
 import { isPaused, createStackState, StackState } from './stack-state';
 import { updateStack } from './update-stack';
+import { listNewRetained } from './without-rollback';
 import { findPartition } from '../../shared/partitions';
 import { AssemblyStack } from '../assembly/cloud-assembly';
 import { STACK_TYPE, StackEvent } from '../events/stack-event';
@@ -38,7 +39,7 @@ export const DEFAULT_ACCOUNT_ID = '123456789012';
 type Work = (operation: StackOperation) => Promise<string | undefined>;
 
 type RunOptions = Partial<Pick<NestedStackSettings, 'skipped' | 'disableRollback'>> &
-  Pick<StackSource, 'forceRollback'>;
+  Pick<OperationSettings, 'forceRollback' | 'retainExceptOnCreate'>;
 
 export class StackSimulator {
   private readonly stacks = new Map<string, StackState>();
@@ -94,11 +95,12 @@ export class StackSimulator {
       throw new Error(`${stackName} is in ${status} state, so there is nothing to roll back.`);
     }
 
-    return this.run(stack, async (operation) =>
+    const rollBack: Work = async (operation) =>
       update === undefined
         ? rollBackCreation(operation, USER_INITIATED)
-        : rollBackUpdate(operation, update, USER_INITIATED),
-    );
+        : rollBackUpdate(operation, update, USER_INITIATED);
+    // `cdk rollback` always sets this option. `ContinueUpdateRollback` has no such option.
+    return this.run(stack, rollBack, { retainExceptOnCreate: isPaused(stack) });
   }
 
   /** @param skipped logical IDs, or `NestedStackName.LogicalId` for a resource in a nested stack */
@@ -152,6 +154,12 @@ export class StackSimulator {
   /** @throws if the stack was never deployed */
   describe(stackName: string): StackDescription {
     return describe(this.getStack(stackName));
+  }
+
+  /** Lists the resources that `rollback` would delete although their policy is `Retain`. */
+  listNewRetained(stackName: string): readonly string[] {
+    const stack = this.findExisting(stackName);
+    return stack !== undefined && isPaused(stack) ? listNewRetained(stack, this.save()) : [];
   }
 
   /** Returns the state of every stack. */
@@ -222,7 +230,7 @@ export class StackSimulator {
   }
 
   private async run(root: StackState, work: Work, options: RunOptions = {}): Promise<StackResult> {
-    const { skipped = [], disableRollback = false, forceRollback } = options;
+    const { skipped = [], disableRollback = false, forceRollback, retainExceptOnCreate } = options;
     const events: StackEvent[] = [];
     const nested = new NestedStackProvider({
       ...this.settings,
@@ -231,7 +239,13 @@ export class StackSimulator {
       operation: (child) => new StackOperation(child, settings, events),
     });
     const registry = (type: string) => (type === STACK_TYPE ? nested : this.settings.registry(type));
-    const settings: OperationSettings = { ...this.settings, registry, disableRollback, forceRollback };
+    const settings: OperationSettings = {
+      ...this.settings,
+      registry,
+      disableRollback,
+      forceRollback,
+      retainExceptOnCreate,
+    };
 
     return toStackResult(root, events, await work(new StackOperation(root, settings, events)));
   }

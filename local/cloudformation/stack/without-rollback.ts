@@ -88,3 +88,20 @@ export async function revertFailedUpdate(
   resources.set(logicalId, { ...before, physicalId: failed.physicalId, attempted: failed.properties });
   return false;
 }
+
+/**
+ * Lists the resources with `Retain` that were created since the last stable state, also in nested stacks.
+ *
+ * @returns logical IDs, or `NestedStackName.LogicalId` for a resource in a nested stack
+ */
+export function listNewRetained(stack: StackState, stacks: readonly StackState[], isNewStack = false): string[] {
+  const { stackName, parentId, status, update, resources } = stack;
+  const prefix = parentId === undefined ? '' : `${stackName}.`;
+
+  return [...resources.values()].flatMap(({ logicalId, physicalId, deletionPolicy }) => {
+    const isNew = isNewStack || status === 'CREATE_FAILED' || update?.created.has(logicalId) === true;
+    const own = isNew && deletionPolicy === 'Retain' ? [prefix + logicalId] : [];
+    const nested = stacks.find(({ stackId }) => stackId === physicalId);
+    return nested?.parentId === stack.stackId ? [...own, ...listNewRetained(nested, stacks, isNew)] : own;
+  });
+}

@@ -24,6 +24,32 @@ test('--no-rollback pauses a stack in the state file, for a retry or for rollbac
   expect(rolledBack.stdout).toContain('Demo: UPDATE_ROLLBACK_COMPLETE\n');
 }, 30_000);
 
+test.each([
+  [['rollback'], /DELETE_COMPLETE .* Added/],
+  [['deploy', '--no-rollback'], /^(?![^]*DELETE_\w+ .* Added)[^]*Demo: UPDATE_COMPLETE/],
+])(
+  'a hint names the new retained resources, and is right about %j',
+  async (next, output) => {
+    const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
+    const cli = async (...words: string[]) => runCli([...words, '--state', state]);
+    const Properties = { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] } };
+    const added = { Added: { Type: 'Custom::Thing', DeletionPolicy: 'Retain', Properties } };
+    await cli('deploy', anApp());
+
+    const paused = await cli('deploy', anApp({ Do: 'fail' }, added), '--no-rollback');
+    const { stdout, code } = await cli(...next, anApp({}, added));
+
+    expect(paused.stdout).toContain(
+      'hint: Despite RETAIN, rollback and cdk rollback delete the new resources [Added]. ' +
+        'To keep them, retry with --no-rollback instead.\n',
+    );
+    expect(stdout).toMatch(output);
+    expect(stdout).not.toContain('RETAIN');
+    expect(code).toBe(0);
+  },
+  30_000,
+);
+
 test('--force-rollback undoes an update that has succeeded, so the next deployment sends it again', async () => {
   const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
   const changed = anApp({ More: 'x' });

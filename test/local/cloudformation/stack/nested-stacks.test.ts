@@ -498,6 +498,8 @@ describe('without rollback', () => {
     Resources: { Nested: aNested(child), Last: aThing({ Do }, { DependsOn: 'Nested' }) },
   });
 
+  const RETAIN = { DeletionPolicy: 'Retain' };
+
   async function paused(...attempts: readonly Template[]): Promise<ScriptedCloud> {
     const cloud = new ScriptedCloud(byProperties);
     cloud.rollsBack = false;
@@ -530,6 +532,20 @@ describe('without rollback', () => {
     expect((await operation(cloud)).failed).toBe(false);
 
     expect(cloud.sent()).toEqual(sent);
+  });
+
+  test.each([
+    ['a new nested stack', { Resources: { Last: aThing() } }, ['Thing', 'New']],
+    ['an existing nested stack', template({ Resources: { Thing: aThing({}, RETAIN) } }), ['New']],
+  ])('the new retained resources of %s are listed, and a rollback deletes them', async (_, stable, names) => {
+    const child = { Resources: { Thing: aThing({}, RETAIN), New: aThing({}, { ...RETAIN, DependsOn: 'Thing' }) } };
+    const cloud = await paused(stable, template(child, 'fail-Update'));
+
+    expect(cloud.listNewRetained()).toEqual(names.map((name) => `Demo-Nested-SUFFIX000001.${name}`));
+    await cloud.rollback();
+
+    const deleted = cloud.requests.filter(({ RequestType }) => RequestType === 'Delete');
+    expect(deleted.map(({ LogicalResourceId }) => LogicalResourceId).reverse()).toEqual(names);
   });
 
   test('a later rollback deletes what RetainExceptOnCreate would keep in a new nested stack', async () => {

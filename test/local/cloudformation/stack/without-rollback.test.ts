@@ -148,6 +148,48 @@ describe('a failed Update', () => {
   });
 });
 
+describe('resources with Retain', () => {
+  const retained = (attributes = {}) => aThing({}, { DeletionPolicy: 'Retain', ...attributes });
+  const stable = { Resources: { Old: retained() } };
+  const Last = aThing(FAILS, { DependsOn: 'New' });
+  const failing = { Resources: { Old: retained(), New: retained({ DependsOn: 'Old' }), Last } };
+
+  test.each([
+    ['an update', [stable, failing], ['New']],
+    ['a retried update', [stable, failing, failing], ['New']],
+    ['a creation', [failing], ['New', 'Old']],
+    ['a retried creation', [failing, failing], ['New', 'Old']],
+  ])('are listed after %s if they are new, and the rollback deletes exactly those', async (_, attempts, names) => {
+    const cloud = await deployed(attempts);
+
+    expect([...cloud.listNewRetained()].sort()).toEqual(names);
+    await cloud.rollback();
+
+    expect(cloud.sent()).toEqual(['Last Delete half', ...names.map((name) => `${name} Delete ${name.toLowerCase()}`)]);
+    expect(cloud.listNewRetained()).toEqual([]);
+  });
+
+  test('are kept by a deletion of the paused stack', async () => {
+    const cloud = await deployed([stable, failing]);
+
+    await cloud.destroy();
+
+    expect(cloud.sent()).toEqual(['Last Delete half']);
+  });
+
+  test('are kept by a rollback that only continues an automatic one', async () => {
+    const cloud = new ScriptedCloud(byProperties);
+    await cloud.deploy(aTemplate());
+    cloud.script = (request) => (request.RequestType === 'Update' ? { Status: 'FAILED' } : byProperties(request));
+    const stuck = await cloud.deploy(aTemplate({ Size: 2 }, { New: retained() }, { DependsOn: 'New' }));
+    cloud.script = byProperties;
+
+    expect(stuck.status).toBe('UPDATE_ROLLBACK_FAILED');
+    expect(cloud.listNewRetained()).toEqual([]);
+    expect(statuses((await cloud.rollback()).events)).toContain('New DELETE_SKIPPED');
+  });
+});
+
 describe('replacements in attempts that failed later', () => {
   const attempts = [aTemplate({ Id: 'a' }), ...['b', 'c'].map((Id) => aTemplate({ Id }, { After: after(FAILS) }))];
 

@@ -2,8 +2,9 @@
 import { MISSING_FILE } from './layer-hint';
 import { findRenameHint, mayBeFailedRename } from './renames';
 import { findStandInHint, StandInHintOptions } from './stand-in-hint';
-import { isCustomResource } from '../../cloudformation/events/stack-event';
+import { isCustomResource, LOCAL_PREFIX } from '../../cloudformation/events/stack-event';
 import { SERVICE_TOKEN_CHANGED } from '../../cloudformation/protocol/messages';
+import { TRANSPORT_CHANGED } from '../../cloudformation/resources/custom-resource';
 import { StackResult } from '../../cloudformation/stack/descriptions';
 import { findMissingPackage } from '../../lambda/runtimes/missing-packages';
 import { isCleanForcedRollback } from '../output/forced-rollback';
@@ -34,6 +35,8 @@ const SERVICE_TOKEN_HINT =
   'and unset if that function had none. ' +
   'For a RelayProvider or your own topic, restore that ID with overrideLogicalId. ' +
   'A RelayProvider whose path has changed also needs its old aliasName.';
+
+const TRANSPORT_HINT = "A deployed resource's transport cannot change. Restore the provider's earlier transport.";
 
 export function listStackHints(result: StackResult, options: HintOptions, observed: Observed): readonly string[] {
   const hints = [findHint(result, options, observed), findRetainHint(observed), findStandInHint(result, options)];
@@ -85,8 +88,9 @@ function findStuckStackHint({ status }: StackResult, { state }: HintOptions): st
   return undefined;
 }
 
-/** For a provider or a resource whose logical ID has changed. */
+/** For a changed transport, or a provider or a resource whose logical ID has changed. */
 function findChangedIdHint(result: StackResult): string | undefined {
+  if (result.events.some(({ reason }) => reason === LOCAL_PREFIX + TRANSPORT_CHANGED)) return TRANSPORT_HINT;
   if (result.reason === SERVICE_TOKEN_CHANGED) return SERVICE_TOKEN_HINT;
   if (mayBeFailedRename(result)) {
     return 'If you renamed the construct, keep its old logical ID with overrideLogicalId.';

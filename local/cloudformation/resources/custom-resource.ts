@@ -69,6 +69,9 @@ const MAX_WAIT_FOR_OTHER_PACKAGES_MS = 10_000;
 /** `waitWhileBusy` waits for all functions if a token names none. */
 const ALL_FUNCTIONS = '';
 
+/** CloudFormation's own reason is the same for every change of `ServiceToken`. */
+export const TRANSPORT_CHANGED = 'ServiceToken changes between a function and an SNS topic.';
+
 export class CustomResourceProvider implements ResourceProvider {
   public readonly updatesBackFromReplacement: boolean;
   /** The ID of each resource's last request, for the message about a missing attribute. */
@@ -92,7 +95,10 @@ export class CustomResourceProvider implements ResourceProvider {
 
   async update(request: ResourceUpdate): Promise<Outcome> {
     const { physicalId, oldProperties, properties } = request;
-    if (oldProperties.ServiceToken !== properties.ServiceToken) return rejectOperation(SERVICE_TOKEN_CHANGED);
+    if (oldProperties.ServiceToken !== properties.ServiceToken) {
+      if (usesTopic(oldProperties) !== usesTopic(properties)) request.report?.(TRANSPORT_CHANGED);
+      return rejectOperation(SERVICE_TOKEN_CHANGED);
+    }
 
     if (request.phase === 'rollback' && this.responded.has(`${request.stack.stackId}|${request.logicalId}`)) {
       await this.settings.waitWhileBusy?.(String(properties.ServiceToken), MAX_PAUSE_BEFORE_ROLLBACK_MS);
@@ -184,6 +190,10 @@ export class CustomResourceProvider implements ResourceProvider {
       ? `${stackName}-${request.LogicalResourceId}-${this.settings.ids.suffix()}`
       : request.PhysicalResourceId;
   }
+}
+
+function usesTopic({ ServiceToken }: ValueObject): boolean {
+  return typeof ServiceToken === 'string' && /^arn:[^:]+:sns:/.test(ServiceToken);
 }
 
 /**

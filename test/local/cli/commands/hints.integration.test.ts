@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { App, CfnOutput, CfnResource, CustomResource, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { PhysicalResourceId, Provider } from 'aws-cdk-lib/custom-resources';
-import { AwsCall } from '../../../../src';
+import { AwsCall, ProviderHandler, ProviderTransport, ResourceProvider, TypedCustomResource } from '../../../../src';
 import { SimulatedAws } from '../../../support/fakes/simulated-aws';
 import { anApp } from '../support/app';
 import { runCli } from '../support/run-cli';
@@ -51,6 +51,32 @@ test('a resource that has another provider gets the prop that keeps its ServiceT
       "Its functionName must be the name of that function, not of a Provider's onEventHandler, and unset if that function had none. ",
   );
 });
+
+test.each([
+  ['lambdaFunction', 'snsTopic'],
+  ['snsTopic', 'lambdaFunction'],
+] as const)(
+  'a switch from %s to %s gets the hint to restore the transport, which then deploys',
+  async (first, second) => {
+    const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
+    const deploy = async (transport: typeof first | typeof second, size: number) => {
+      const app = new App({ outdir: mkdtempSync(join(tmpdir(), 'app-')) });
+      const stack = new Stack(app, 'Shop');
+      const handler = ProviderHandler.fromEntry(join(__dirname, '../../../emulators/ministack/apps/thing.handler.ts'));
+      const provider = new ResourceProvider(stack, 'Provider', { handler, transport: ProviderTransport[transport]() });
+      new TypedCustomResource(stack, 'Thing', { provider, resourceType: 'Custom::Thing', properties: { size } });
+      return runCli(['deploy', app.synth().directory, '--state', state]);
+    };
+    await deploy(first, 1);
+
+    const { stdout } = await deploy(second, 2);
+
+    expect(stdout).toContain("hint: A deployed resource's transport cannot change. Restore the provider's earlier");
+    expect(stdout).not.toContain('serviceTokenLogicalId');
+    expect((await deploy(first, 2)).stdout).toContain('Shop: UPDATE_COMPLETE\n');
+  },
+  60_000,
+);
 
 test('an output that the handler did not return is named, with the fix', async () => {
   const Queue = { Type: 'AWS::SQS::Queue', Properties: { QueueName: { 'Fn::GetAtt': ['Thing', 'host'] } } };

@@ -1,5 +1,6 @@
 /** Asserts how the emulator differs from CloudFormation, so that an upgrade reveals any change. */
 import { CreateStackCommand, DeleteStackCommand } from '@aws-sdk/client-cloudformation';
+import { IAM } from '@aws-sdk/client-iam';
 import { createProbe, updateProbe, type Probe } from './probe';
 import { cloudFormation, describeStack, events, outputs, reasons, settled, statuses } from '../support/emulator';
 
@@ -178,4 +179,15 @@ test('a cleanup Delete that fails is not retried', async () => {
   expect(await updateProbe(name, { work: byName, properties: { name: 'new' } })).toBe('UPDATE_COMPLETE');
 
   expect(reasons(await events(name), 'Probe')).toEqual(['stays']);
+});
+
+test('an update of the password policy keeps an omitted setting, which AWS resets', async () => {
+  const iam = new IAM();
+  await iam.updateAccountPasswordPolicy({ RequireSymbols: true });
+
+  await iam.updateAccountPasswordPolicy({ MinimumPasswordLength: 14 });
+
+  const { PasswordPolicy } = await iam.getAccountPasswordPolicy({});
+  await iam.deleteAccountPasswordPolicy({});
+  expect(PasswordPolicy).toMatchObject({ MinimumPasswordLength: 14, RequireSymbols: true });
 });

@@ -20,6 +20,7 @@ import { hasUnloadedLayer, listReplaceablePackages } from './layer-packages';
 import { listModuleFolders, locateOpt } from './layers';
 import { getErrorMessage } from '../shared/json';
 import { listFiles } from '../shared/list-files';
+import { listSourceFiles } from '../shared/source-folder';
 import { SdkCache } from './runtimes/sdk-cache';
 
 /**
@@ -77,7 +78,7 @@ export class CodeCopies {
     const taskRoot = join(parent, 'task');
     mkdirSync(taskRoot, { recursive: true });
 
-    copyFiles(definition.codePath, taskRoot);
+    copyFiles(definition.codePath, taskRoot, definition.isUnbuilt ? listSourceFiles : listFiles);
     // As in Lambda, a later layer overwrites the files of an earlier one.
     for (const layer of layers) copyFiles(layer, locateOpt(taskRoot));
 
@@ -88,8 +89,8 @@ export class CodeCopies {
   }
 }
 
-function copyFiles(source: string, target: string): void {
-  for (const file of listFiles(source)) {
+function copyFiles(source: string, target: string, list: (folder: string) => string[] = listFiles): void {
+  for (const file of list(source)) {
     mkdirSync(dirname(join(target, file)), { recursive: true });
     copyFileSync(join(source, file), join(target, file), constants.COPYFILE_FICLONE);
   }
@@ -111,7 +112,10 @@ function listPackageSources(
   const sdk = selectSdk(definition);
   if (sdk === undefined) return [];
 
-  const inProject = [...new Set([definition.codePath, process.cwd()].flatMap(listPackageFolders))];
+  // The copy of a source folder lacks its `node_modules`, which may be beside the handler's file.
+  const { codePath, handler, isUnbuilt = false } = definition;
+  const nearest = isUnbuilt ? join(codePath, dirname(handler)) : codePath;
+  const inProject = [...new Set([nearest, process.cwd()].flatMap(listPackageFolders))];
   const inLayers = listModuleFolders(locateOpt(taskRoot), definition.runtime);
   const inCache = cached.map((folder) => join(folder, 'node_modules'));
 
@@ -119,7 +123,7 @@ function listPackageSources(
   const isPackage = (name: string): boolean => !name.startsWith('.');
   const isReplaceable = (name: string): boolean => isPackage(name) && replaceable.includes(name);
   const isSdk = (name: string): boolean => sdk.test(name);
-  const isFallback = hasUnloadedLayer(definition) ? isPackage : isSdk;
+  const isFallback = isUnbuilt || hasUnloadedLayer(definition) ? isPackage : isSdk;
 
   const sources = [
     ...inProject.map((folder) => ({ folder, isWanted: isReplaceable })),

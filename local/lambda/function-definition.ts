@@ -22,6 +22,13 @@ export interface FunctionDefinition {
   readonly codeVersion?: string;
 
   /**
+   * Whether `codePath` is a source folder. The packages that are installed locally stand in for those of its build.
+   *
+   * @internal
+   */
+  readonly isUnbuilt?: boolean;
+
+  /**
    * Whether the function has layers on AWS. Its copy may then load any package that is installed locally.
    *
    * @default false

@@ -9,7 +9,7 @@
 import { toMembers, Value, ValueObject } from '../../cloudformation/template/value';
 
 export const FUNCTION_TYPE = 'AWS::Lambda::Function';
-const SAM_FUNCTION_TYPE = 'AWS::Serverless::Function';
+export const SAM_FUNCTION_TYPE = 'AWS::Serverless::Function';
 
 const USED_LOCALLY = [
   ...['Code', 'Handler', 'Runtime', 'PackageType', 'Architectures', 'FunctionName'],
@@ -30,6 +30,7 @@ export function simplifyFunction(resource: ValueObject, { Globals }: ValueObject
 /** https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/sam-specification-template-anatomy-globals.html */
 function convertFromSam(own: ValueObject, globals: ValueObject): ValueObject {
   const readVariables = ({ Environment }: ValueObject) => toMembers(toMembers(Environment).Variables);
-  const Code: Value = own.InlineCode === undefined ? {} : { ZipFile: own.InlineCode };
+  // local-code.ts has set `Code` for a folder.
+  const Code: Value = own.InlineCode === undefined ? (own.Code ?? {}) : { ZipFile: own.InlineCode };
   return { ...globals, ...own, Code, Environment: { Variables: { ...readVariables(globals), ...readVariables(own) } } };
 }

@@ -2,7 +2,7 @@
 import type { TemplateFile } from './convert';
 import { extractResource, isAttached, listNames, listObjects, listObjectsOutsideIfs } from './extract';
 import { FUNCTION_TYPE } from './functions';
-import { findHandlerArguments } from './handler-arguments';
+import { findHandlerArguments, PackagedTemplate, packageTemplate } from './local-code';
 import { AssemblyFolder, HARMLESS_TRANSFORM, SAM_TRANSFORM } from '../../cloudformation/assembly/cloud-assembly';
 import { isCustomResource } from '../../cloudformation/events/stack-event';
 import { createPlan, Plan } from '../../cloudformation/stack/plan';
@@ -24,19 +24,22 @@ const BY_ARGUMENTS = 'with --parameters NAME=VALUE, or with --region if it depen
 const pointToFile = (handler = 'index.py'): string =>
   `Pass the handler's file instead, with the properties: check ${handler} --example '{"Name":"value"}'`;
 
-interface LocatedFile extends TemplateFile {
+interface LocatedFile extends TemplateFile, Pick<PackagedTemplate, 'folders'> {
   readonly path: string;
 }
 
-export interface Selection {
+interface Selection {
   readonly logicalId: string;
   /** A template with only that resource and what it needs. */
   readonly extract: ValueObject;
 }
 
 /** @throws if the resource cannot be checked */
-export function selectResource(read: TemplateFile, command: CheckCommand): Selection {
-  const file = { ...read, path: command.assembly };
+export function selectResource(
+  read: TemplateFile,
+  command: CheckCommand,
+): Selection & Pick<PackagedTemplate, 'folders'> {
+  const file = { ...read, ...packageTemplate(read.template, command.assembly), path: command.assembly };
   expectNoMacro(file);
 
   const logicalId = chooseLogicalId(file.template, command.resource);
@@ -55,7 +58,7 @@ export function selectResource(read: TemplateFile, command: CheckCommand): Selec
   }
 
   expectRunnable(file, { logicalId, extract }, plan.conditions);
-  return { logicalId, extract };
+  return { logicalId, extract, folders: file.folders };
 }
 
 /** Names the line of the path, or else that of the nearest path above it. */
@@ -130,15 +133,15 @@ function expectRunnable(file: LocatedFile, { logicalId, extract }: Selection, co
   const resources = new Map(Object.keys(all).map((id) => [id, toMembers(all[id])]));
   for (const [id, { Condition }] of resources) if (conditions?.get(String(Condition)) === false) resources.delete(id);
 
-  // No edit of another resource helps if the code is not inline.
-  expectInlineProvider(file, resources, logicalId, conditions !== undefined);
+  // No edit of another resource helps if the code is missing.
+  expectLocalProvider(file, resources, logicalId, conditions !== undefined);
 
   for (const [id, { Type, Condition, Properties }] of resources) {
     if (id !== logicalId && Condition !== undefined && conditions === undefined) continue;
 
     const path = `/Resources/${id}`;
     if (id !== logicalId && isCustomResource(String(Type))) {
-      expectInlineProvider(file, resources, id, conditions !== undefined);
+      expectLocalProvider(file, resources, id, conditions !== undefined);
     }
     if (/^AWS::(Serverless::|CloudFormation::Stack$)/.test(String(Type))) {
       reject(file, path, `${logicalId} needs ${id} (${Type}), which cannot be created locally. ${REPLACE_IN_A_COPY}`);
@@ -164,28 +167,31 @@ function resolveIfs(value: Value, conditions: Plan['conditions']): Value {
 type Resources = ReadonlyMap<string, ValueObject>;
 
 /** @param isDecided whether the conditions are known, so that each function that the token leads to is invoked */
-function expectInlineProvider(file: LocatedFile, resources: Resources, logicalId: string, isDecided: boolean): void {
+function expectLocalProvider(file: LocatedFile, resources: Resources, logicalId: string, isDecided: boolean): void {
   const functions = listProviderFunctions(resources, logicalId);
   if (functions.length === 0) {
     const problem = `The ServiceToken of ${logicalId} leads to no function in this template. Correct any typo in it.`;
     reject(file, `/Resources/${logicalId}/Properties/ServiceToken`, `${problem}\n${pointToFile()}`);
   }
 
-  const mayBeInline = (id: string): boolean =>
-    listObjects(toMembers(resources.get(id)?.Properties).Code).some(
-      ({ ZipFile }) => ZipFile !== undefined && toMembers(ZipFile).Ref !== 'AWS::NoValue',
-    );
+  const isLocal = ({ ZipFile, S3Key }: ValueObject): boolean =>
+    file.folders.has(String(S3Key)) || (ZipFile !== undefined && toMembers(ZipFile).Ref !== 'AWS::NoValue');
+  const mayBeLocal = (id: string): boolean => listObjects(toMembers(resources.get(id)?.Properties).Code).some(isLocal);
 
-  const id = functions.find((functionId) => !mayBeInline(functionId));
-  if (id === undefined || (!isDecided && functions.some(mayBeInline))) return;
+  const id = functions.find((functionId) => !mayBeLocal(functionId));
+  if (id === undefined || (!isDecided && functions.some(mayBeLocal))) return;
 
-  const fix = isDecided ? `\nIf a condition selects the code, change it ${BY_ARGUMENTS}` : '';
   const handler = findHandlerArguments(file.template, file.path, id);
-  reject(
-    file,
-    `/Resources/${id}/Properties/Code`,
-    `The function ${id} has no inline code. ${pointToFile(handler)}${fix}`,
-  );
+  const folder = handler === undefined ? 'no local folder has the file of its Handler' : 'its folder needs a build';
+  const { Variables } = toMembers(toMembers(resources.get(id)?.Properties).Environment);
+  const variables = Object.keys(toMembers(Variables)).map((name) => `--env ${name}=VALUE`);
+
+  const lines = [
+    `The function ${id} has no inline code, and ${folder}. ${pointToFile(handler)}`,
+    ...(variables.length > 0 ? [`Add the function's variables: ${variables.join(' ')}`] : []),
+    ...(isDecided ? [`If a condition selects the code, change it ${BY_ARGUMENTS}`] : []),
+  ];
+  reject(file, `/Resources/${id}/Properties/Code`, lines.join('\n'));
 }
 
 /** Follows the `ServiceToken`, also through an alias, a version or a topic. */

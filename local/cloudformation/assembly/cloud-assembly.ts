@@ -186,7 +186,7 @@ export interface PublishedFile {
   readonly path: string;
 }
 
-/** Lists the files in the assembly's asset manifests. Their paths are relative to the assembly's folder. */
+/** Lists the files in the assembly's asset manifests. A path is relative to the assembly, or else absolute. */
 export function listPublishedFiles(directory: string): readonly PublishedFile[] {
   const listEntries = (value: unknown) => Object.values(toRecord(value)).map(toRecord);
   const manifests = [...readArtifacts(directory).values()]

@@ -14,9 +14,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
-import { listPublishedFiles } from './cloud-assembly';
+import { hasManifest, listPublishedFiles } from './cloud-assembly';
 import { isObject, Value } from '../template/value';
 
 export class FunctionCode {
@@ -43,6 +43,12 @@ export class FunctionCode {
   findLayer(objectKey: string, directory: string, prefix: string): string | undefined {
     const asset = this.findFile(objectKey, directory);
     return asset === undefined ? undefined : this.unpack(asset, prefix);
+  }
+
+  /** Whether the code is a source folder, which the manifest names by its absolute path. */
+  isUnbuilt(objectKey: string, directory: string): boolean {
+    const files = hasManifest(directory) ? listPublishedFiles(directory) : [];
+    return files.some((file) => file.objectKey === objectKey && isAbsolute(file.path));
   }
 
   /** Finds a file asset in the assembly, or else its copy beside the state file. */
@@ -114,7 +120,7 @@ export function findAsset(objectKey: string, folders: readonly string[]): string
   const [directory = '.'] = folders;
   const files = existsSync(join(directory, 'manifest.json')) ? listPublishedFiles(directory) : [];
   const published = files.find((file) => file.objectKey === objectKey);
-  if (published !== undefined) return join(directory, published.path);
+  if (published !== undefined) return resolve(directory, published.path);
   const name = `asset.${basename(objectKey, '.zip')}`;
   const candidates = folders.flatMap((folder) => [join(folder, name), join(folder, `${name}.zip`)]);
   return candidates.find((path) => existsSync(path));

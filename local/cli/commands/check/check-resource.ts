@@ -1,6 +1,8 @@
 /** Runs the rules against a resource whose stack is deployed, and prints the report. */
 import { expectPackages } from './missing-package';
 import { PreparedCheck } from './prepare-check';
+import { findBuildObstacle } from './unbuilt-code';
+import { withholdVerdict } from './withhold-verdict';
 import { CheckResult, Verdict } from '../../../check/model/result';
 import { inOtherStack } from '../../../check/play/stacks';
 import { formatResult } from '../../../check/report/report';
@@ -10,6 +12,7 @@ import { EmulatedResources } from '../../../check/stack/emulated-resources';
 import { listExamples } from '../../../check/stack/stack-examples';
 import { FoundResource } from '../../../check/stack/stand-in-stack';
 import { DeployedSubject } from '../../../check/subjects/deployed-subject';
+import { listHandlers } from '../../../lambda/provider-handlers';
 import { CheckCommand } from '../../arguments/command-line';
 import { toMaskedJson } from '../../output/mask';
 import { ExitCode } from '../../usage-error';
@@ -23,7 +26,7 @@ const EXIT_CODES: Readonly<Record<Verdict, ExitCode>> = {
 };
 
 export async function checkResource(found: FoundResource, context: PreparedCheck): Promise<ExitCode> {
-  const { command, screen, consent, observer, cloudFormation } = context;
+  const { command, screen, consent, observer } = context;
   const { stack, logicalId, type, properties } = found.request;
   const subject = createSubject(found, context);
   const examples = listExamples(properties, command.variations);
@@ -37,7 +40,7 @@ export async function checkResource(found: FoundResource, context: PreparedCheck
   const title = `${logicalId} (${type}) in ${command.templateFile ?? stack.stackName}`;
   if (!command.json) screen.write(formatHead(title, command));
 
-  const result = await runCheck({
+  const played = await runCheck({
     subject,
     examples,
     announce: async (notice) => consent.announce(notice, 'examples'),
@@ -53,11 +56,25 @@ export async function checkResource(found: FoundResource, context: PreparedCheck
   });
   screen.showStatus('');
 
-  const token = String(properties.ServiceToken);
-  const [functionArn = token] = found.topics.listSubscribers(token);
-  expectPackages(result, functionArn, cloudFormation.lambda, command.handlerFile !== undefined);
+  const result = allowForLocalLimits(played, found, context);
   printResult(result, logicalId, subject, context);
   return EXIT_CODES[result.verdict];
+}
+
+/** @throws UsageError if the handler has not run at all, for lack of a package */
+function allowForLocalLimits(result: CheckResult, found: FoundResource, context: PreparedCheck): CheckResult {
+  const { command, cloudFormation } = context;
+  const { lambda } = cloudFormation;
+  const token = String(found.request.properties.ServiceToken);
+  const [functionArn = token] = found.topics.listSubscribers(token);
+  const arns = [functionArn, ...listHandlers(functionArn, lambda)];
+  const handlers = arns.flatMap((arn) => lambda.findDefinition(arn) ?? []);
+
+  const steps = [...result.broken, ...result.obstacles].flatMap((failure) => failure.steps);
+  const unbuilt = findBuildObstacle(steps, handlers, command.templateFile !== undefined);
+  expectPackages(result, functionArn, lambda, command.handlerFile !== undefined, unbuilt);
+
+  return unbuilt === undefined ? result : withholdVerdict(result, unbuilt);
 }
 
 function createSubject({ request, send }: FoundResource, context: PreparedCheck): DeployedSubject {

@@ -12,6 +12,7 @@ import { preferActivePython, withTemporaryFolder } from '../../temporary-app';
 import { ExitCode } from '../../usage-error';
 
 const STACK = { type: 'aws:cloudformation:stack', properties: { templateFile: 'template.json' } };
+const ASSETS = { type: 'cdk:asset-manifest', properties: { file: 'assets.json' } };
 
 export async function checkTemplate(command: CheckCommand, file: string, io: Io): Promise<ExitCode> {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- loading the parser would slow every other command
@@ -19,12 +20,15 @@ export async function checkTemplate(command: CheckCommand, file: string, io: Io)
   const read = await asUsageError(`Cannot read ${file}`, () => readTemplateFile(readFileSync(file)));
   for (const warning of read.warnings) io.stderr.write(`warning: ${file}: ${warning}\n`);
 
-  const { logicalId, extract } = await asUsageError(`Cannot check ${file}`, () => selectResource(read, command));
+  const selection = await asUsageError(`Cannot check ${file}`, () => selectResource(read, command));
+  const { logicalId, extract, folders } = selection;
   const unconditionalAttributes = listUnconditionalAttributes(read.template, logicalId);
 
   return withTemporaryFolder(async (assembly) => {
-    writeFileSync(join(assembly, 'manifest.json'), JSON.stringify({ artifacts: { [STACK_NAME]: STACK } }));
-    writeFileSync(join(assembly, STACK.properties.templateFile), JSON.stringify(extract));
+    const write = (name: string, content: object): void => writeFileSync(join(assembly, name), JSON.stringify(content));
+    write('manifest.json', { artifacts: { [STACK_NAME]: STACK, assets: ASSETS } });
+    write(STACK.properties.templateFile, extract);
+    write(ASSETS.properties.file, toAssetManifest(folders));
 
     const settings = { ...command.settings, lambda: preferActivePython(command.settings.lambda) };
     return check(
@@ -32,4 +36,13 @@ export async function checkTemplate(command: CheckCommand, file: string, io: Io)
       io,
     );
   });
+}
+
+/** Names each folder where it is, as the CDK does for an asset that it has not bundled. */
+function toAssetManifest(folders: ReadonlyMap<string, string>): object {
+  const files = [...folders].map(([objectKey, path]) => [
+    objectKey,
+    { source: { path }, destinations: { local: { objectKey } } },
+  ]);
+  return { files: Object.fromEntries(files) };
 }

@@ -3,7 +3,7 @@
  *
  * Only loading the code shows that. The handler itself has not run, so nothing was changed.
  */
-import { CheckResult } from '../../../check/model/result';
+import { CheckResult, Obstacle } from '../../../check/model/result';
 import { FunctionDefinition } from '../../../lambda/function-definition';
 import { LambdaHost } from '../../../lambda/lambda-host';
 import { hasUnloadedLayer, listReplaceablePackages } from '../../../lambda/layer-packages';
@@ -24,6 +24,7 @@ const UNLOADED_LAYERS = 'Layers are not loaded, unless they are assets of an app
 
 /**
  * @param isFile whether the handler is a file, which has only the packages that are installed locally
+ * @param unbuilt the obstacle, if the handler's source folder has failed for lack of a build
  * @throws UsageError if the check has failed only for that reason
  */
 export function expectPackages(
@@ -31,6 +32,7 @@ export function expectPackages(
   functionArn: string,
   lambda: LambdaHost,
   isFile: boolean,
+  unbuilt?: Obstacle,
 ): void {
   const [onEvent, isComplete] = listHandlers(functionArn, lambda);
   // If it is isComplete that does not load, onEvent has run, and the report must name what it may have left.
@@ -39,7 +41,16 @@ export function expectPackages(
   const step =
     [...broken, ...obstacles].flatMap(({ steps }) => steps).find((candidate) => NOT_LOADED.test(candidate)) ?? '';
   const [, name] = MISSING.exec(step) ?? [];
-  const fix = name && findFix(name, step, lambda.findDefinition(onEvent ?? functionArn), isFile);
+  const handler = lambda.findDefinition(onEvent ?? functionArn);
+  if (name && unbuilt && !name.startsWith('/opt/')) {
+    const hasLayer = handler !== undefined && hasUnloadedLayer(handler);
+    const inLayer = hasLayer
+      ? `\n${UNLOADED_LAYERS} If it is your own module in a layer, ${describeSearchPath(step)}`
+      : '';
+    throw new UsageError(`${unbuilt.problem} ${unbuilt.fix}${inLayer}`, 'check');
+  }
+
+  const fix = name && findFix(name, step, handler, isFile);
   if (fix) throw new UsageError(`The handler cannot load "${name}" on this machine. ${fix}`, 'check');
 }
 

@@ -2,7 +2,7 @@
 
 A package that is only installed locally causes a warning. Unless a layer is not loaded, the import also fails, as in
 Lambda. If the packages in the code were compiled for another platform, the local ones take their place. The table in
-layer-packages.ts has the rules for layers.
+layer-packages.ts has the rules for layers. A source folder, which no build has completed, can import any package.
 """
 
 import json
@@ -70,7 +70,7 @@ class LambdaPathFinder(PathFinder):
         spec = super().find_spec(name, path, target)
         if spec is None and not path:
             return super().find_spec(name, list_added_folders(), target)
-        if spec is None or path or name in IN_LAMBDA:
+        if spec is None or path or name in IN_LAMBDA or SETTINGS["isUnbuilt"]:
             return spec
         if super().find_spec(name, LAYERS, target) is not None:
             return spec

@@ -126,7 +126,7 @@ function script(file: string): string {
 
 export function createPythonProgram(definition: FunctionDefinition, { python, packages }: PythonSetup): Program {
   const { executable, client } = python;
-  const { handler, codeVersion } = definition;
+  const { handler, codeVersion, isUnbuilt = false } = definition;
   const hidesPackages = codeVersion !== undefined && !hasUnloadedLayer(definition);
   const amazonClient = 'runpy.run_module("awslambdaric", run_name="__main__", alter_sys=True)';
   const run = client === 'bootstrap' ? script('bootstrap.py') : amazonClient;
@@ -141,7 +141,7 @@ export function createPythonProgram(definition: FunctionDefinition, { python, pa
       CUSTOM_RESOURCE_KIT_PROJECT: process.cwd(),
       // An asset must not change. Its copy may keep bytecode, which spares each further start the compilation.
       ...(codeVersion === undefined && { PYTHONDONTWRITEBYTECODE: '1' }),
-      CUSTOM_RESOURCE_KIT_PACKAGES: JSON.stringify({ ...packages, hidesPackages }),
+      CUSTOM_RESOURCE_KIT_PACKAGES: JSON.stringify({ ...packages, hidesPackages, isUnbuilt }),
     },
   };
 }

@@ -62,7 +62,8 @@ export class PythonPrograms {
 
     // On Windows, a virtual environment has no python3, so the PATH would lead to another installation.
     const onWindows = listActiveEnvironment().filter((file) => file.endsWith('.exe') && existsSync(file));
-    const closest = this.find(definition, [runtime, ...onWindows]);
+    const withPackages = definition.isUnbuilt ? listActiveEnvironment() : [];
+    const closest = this.find(definition, [...withPackages, runtime, ...onWindows]);
     const needsLocal = ({ platform }: Python): boolean =>
       modules.some((builds) => canLoad(lambda, builds) && !canLoad(platform, builds));
     const python = needsLocal(closest) ? this.find(definition, listActiveEnvironment()) : closest;

@@ -1,4 +1,5 @@
 /** What the check keeps of a template, and which templates it rejects. */
+import { dirname, join } from 'node:path';
 import { parseCommandLine } from '../../../../local/cli/arguments/command-line';
 import { listUnconditionalAttributes } from '../../../../local/cli/template-file/extract';
 import { readTemplateFile } from '../../../../local/cli/template-file/read';
@@ -7,7 +8,16 @@ import { toMembers } from '../../../../local/cloudformation/template/value';
 import { writeFiles } from '../handler-file/write-files';
 import { runCli } from '../support/run-cli';
 
-const FILE = writeFiles({ 'template.yaml': '', 'global/index.py': '', 'global/index.js': '', 'own/index.py': '' });
+const FILE = writeFiles({
+  'template.yaml': '',
+  'global/index.py': '',
+  'global/index.js': '',
+  'own/index.py': '',
+  'global/package/__init__.py': '',
+  'global/v1.0/app.mjs': '',
+  'global/typed.ts': '',
+  'code.zip': '',
+});
 const PROGRAM = { Runtime: 'python3.13', Handler: 'index.handler' };
 const SAM = { Transform: 'AWS::Serverless-2016-10-31' };
 const TOKEN = { 'Fn::GetAtt': ['Function', 'Arn'] };
@@ -192,16 +202,38 @@ test.each<[string, object, string[], RegExp]>([
   expect(() => select(template, ...words)).toThrow(message);
 });
 
+const aSamFunction = (more: object = {}) => ({
+  Type: 'AWS::Serverless::Function',
+  Properties: { ...PROGRAM, ...more },
+});
+const NODE = { Runtime: 'nodejs22.x' };
+const BUILT = { Metadata: { BuildMethod: 'makefile' } };
+
+test.each<[string, object]>([
+  ['the CodeUri of the globals', aSamFunction()],
+  ['the Code of a plain function', aFunction({ Code: 'own' })],
+  ['an absolute path', aSamFunction({ CodeUri: join(dirname(FILE), 'own') })],
+  ['a Python handler with dots', aSamFunction({ CodeUri: '.', Handler: 'own.index.handler' })],
+  ['a Python handler with a slash', aSamFunction({ CodeUri: './', Handler: 'own/index.handler' })],
+  ['a Python package', aSamFunction({ Handler: 'package.handler' })],
+  ['a Node.js handler below a folder with a dot', aSamFunction({ ...NODE, Handler: './v1.0/app.handler' })],
+  ['a runtime that an intrinsic function selects', aSamFunction({ Runtime: { 'Fn::Sub': 'python3.13' } })],
+])('a local folder runs with its template: %s', (_, Function) => {
+  const { Resources } = select(aTemplate({ Function }, { Globals: { Function: { CodeUri: 'global' } } }));
+
+  expect(Resources).toMatchObject({ Function: { Properties: { Code: { S3Key: expect.any(String) } } } });
+});
+
 test.each<[string, object, RegExp]>([
-  ['Python', { Type: 'AWS::Serverless::Function', Properties: PROGRAM }, /global.index\.py" --handler handler/],
-  [
-    'Node.js',
-    { Type: 'AWS::Serverless::Function', Properties: { ...PROGRAM, Runtime: 'nodejs22.x' } },
-    /global.index\.js"/,
-  ],
-  ['a plain function with a folder', aFunction({ Code: 'own' }), /own.index\.py"/],
+  ['Python with a BuildMethod', { ...aSamFunction(), ...BUILT }, /needs a build.*global.index\.py" --handler handler/],
+  ['Node.js with a BuildMethod', { ...aSamFunction(NODE), ...BUILT }, /global.index\.js"/],
+  ['TypeScript', aSamFunction({ ...NODE, Handler: 'typed.run' }), /global.typed\.ts" --handler run/],
+  ['variables', { ...aSamFunction({ Environment: { Variables: { A: 'b' } } }), ...BUILT }, /\n.*--env A=VALUE/],
+  ['a folder without the handler', aSamFunction({ Handler: 'other.run' }), /no local folder has the file/],
+  ['a URI of S3', aSamFunction({ CodeUri: 's3://releases/a.zip' }), /no local folder has the file/],
+  ['a zip file', aSamFunction({ CodeUri: 'code.zip' }), /no local folder has the file/],
   ['a plain function with code in S3', aFunction({ Code: { S3Key: 'a' } }), /check index\.py --example/],
-])("without inline code, the error names the function's own file: %s", (_, Function, message) => {
+])("for other code, the error names the function's own file: %s", (_, Function, message) => {
   const Globals = { Function: { CodeUri: 'global' } };
 
   expect(() => select(aTemplate({ Function }, { Globals }))).toThrow(message);

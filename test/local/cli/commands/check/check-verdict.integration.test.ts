@@ -54,9 +54,13 @@ test('a template that deploy rejects passes the check that the error names', asy
   expect(await runCli([command, argument, ...FEW_RULES])).toMatchObject({ code: 0 });
 }, 60_000);
 
-test("a SAM template without inline code names the handler's file, which passes", async () => {
+test("a SAM function with a BuildMethod names the handler's file, which passes", async () => {
   const Resources = {
-    Function: { Type: 'AWS::Serverless::Function', Properties: { Handler: 'seed/app.run' } },
+    Function: {
+      Type: 'AWS::Serverless::Function',
+      Metadata: { BuildMethod: 'esbuild' },
+      Properties: { Handler: 'seed/app.run', Runtime: 'nodejs22.x' },
+    },
     Seed: { Type: 'Custom::Seed', Properties: { ServiceToken: { 'Fn::GetAtt': ['Function', 'Arn'] } } },
   };
   const file = writeFiles({

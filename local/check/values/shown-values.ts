@@ -1,6 +1,6 @@
 /** Words values for the report, and learns from examples, outputs and things which of them are secret. */
 import { Difference, Snapshot } from './compare';
-import { ReportSecrets } from './report-secrets';
+import { isFlag, ReportSecrets } from './report-secrets';
 import { shorten, shortenPair } from './shorten';
 import { Example } from '../model/subject';
 
@@ -38,7 +38,8 @@ export class ShownValues {
   describe({ path, expected, actual, isPartial }: Difference, instead: string): string {
     const name = path.join('.');
     if (actual === undefined && path[0] === 'outputs') return `${name} is missing.`;
-    const isSecret = soundsSecret(name) || (this.hasSecretOutputs && path[0] === 'outputs');
+    const hasOnlyFlags = [expected, actual].every((value) => value === undefined || isFlag(value));
+    const isSecret = (soundsSecret(name) && !hasOnlyFlags) || (this.hasSecretOutputs && path[0] === 'outputs');
     if (isSecret) return `${name} differs from its value ${instead}.`;
 
     const [extra, lacking] = [actual, expected].map((members) => (Array.isArray(members) ? members.length : 0));
@@ -61,7 +62,7 @@ export class ShownValues {
   private toJson(value: unknown): string {
     if (value === undefined) return 'missing';
     return JSON.stringify(value, (key, member: unknown) => {
-      if (soundsSecret(key)) return '***';
+      if (soundsSecret(key) && !isFlag(member)) return '***';
       return typeof member === 'string' ? this.mask(member) : member;
     });
   }

@@ -16,8 +16,8 @@ export function listStackSecrets(stack: AssemblyStack, { parameters, settings }:
     .map((resource) => toRecord(toRecord(toRecord(resource).Properties).Environment).Variables)
     .concat(settings.lambda.environment)
     .flatMap((environment) => Object.entries(toRecord(environment)))
-    // A flag, a small number or an emulator's credentials would mask ordinary words of the report.
-    .filter(([name, value]) => isSecretName(name) && !/^(?:test|true|false|\d{1,5})$/i.test(String(value)));
+    // A small number or an emulator's credentials would mask ordinary words of the report.
+    .filter(([name, value]) => isSecretName(name) && !/^(?:test|\d{1,5})$/i.test(String(value)));
 
   return [
     ...hidden.map(([, parameter]) => toRecord(parameter).Default),

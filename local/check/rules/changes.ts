@@ -7,7 +7,7 @@ import { tryOptionalStep } from '../play/attempt';
 import { getUnusedId } from '../play/existing';
 import { play, Result, Scenario } from '../play/scenario';
 import { Survey, thingsStay } from '../play/survey';
-import { Difference, keepsChanging, listDifferences, Snapshot } from '../values/compare';
+import { Difference, keepsChanging, listDifferences, listFixedValues, Snapshot } from '../values/compare';
 
 const LOST_IN_FAILURE =
   'An Update failed, and the thing was gone afterwards. Reject a change before you delete or change anything.';
@@ -278,5 +278,8 @@ function compare(survey: Survey, example: Example, actual: Snapshot, more: reado
   const hasStableId = !Object.values(example.sent).includes(expected[0]?.id ?? '');
   const isUnread = ({ path: [kind, name = ''], actual: value }: Difference): boolean =>
     kind === 'outputs' && value === undefined && survey.subject.outputsRead?.includes(name) === false;
-  return listDifferences(expected, actual, hasStableId, survey.ignore).filter((difference) => !isUnread(difference));
+  const fixed = listFixedValues([...survey.baselines.values()]);
+  return listDifferences(expected, actual, hasStableId, survey.ignore, fixed).filter(
+    (difference) => !isUnread(difference),
+  );
 }

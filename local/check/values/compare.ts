@@ -40,6 +40,8 @@ interface Tolerance {
   readonly isEquivalent: (one: unknown, other: unknown) => boolean;
   /** The names of fields that are not compared. */
   readonly ignore: readonly string[];
+  /** The result of `listFixedValues`. */
+  readonly fixed: ReadonlySet<string>;
 }
 
 const DAY_MS = 86_400_000;
@@ -48,19 +50,21 @@ const VARIES = '<varies>';
 /**
  * @param hasStableId whether the ID stays when the properties change, so that it does not show them
  * @param ignore the names of outputs and fields that are not compared
+ * @param fixed the values that are known not to be generated, so that a list may show them
  */
 export function listDifferences(
   expected: readonly Snapshot[],
   actual: Snapshot,
   hasStableId: boolean,
   ignore: readonly string[] = [],
+  fixed: ReadonlySet<string> = new Set(),
 ): Difference[] {
   const [first] = expected;
   if (first === undefined) return [];
 
   const isEquivalent = (one: unknown, other: unknown): boolean =>
     normalize(one) === normalize(other) || (hasStableId && normalize(one, first.id) === normalize(other, actual.id));
-  const tolerance = { isEquivalent, ignore };
+  const tolerance = { isEquivalent, ignore, fixed };
 
   const states = expected.map(({ state }) => state);
   const differences = compare(['thing'], states, actual.state, tolerance);
@@ -116,7 +120,7 @@ function compareLists(
   path: readonly string[],
   samples: readonly (readonly unknown[])[],
   actual: readonly unknown[],
-  { isEquivalent, ignore }: Tolerance,
+  { isEquivalent, ignore, fixed }: Tolerance,
 ): Difference[] {
   const fields = samples.map((sample) => {
     const values = new Map<string, readonly string[]>();
@@ -139,12 +143,41 @@ function compareLists(
   // A list that grows with every run, such as a history, cannot be compared.
   if (others.some((other) => normalize(other) !== normalize(expected))) return [];
 
-  const extra = hideAll(actual);
+  // A wrong value is missing from the samples just as a generated one is, but the report must show it.
+  const show = (value: unknown, at: readonly string[]): unknown =>
+    hide(value, at) === VARIES && fixed.has(normalize(value)) ? value : hide(value, at);
+  const members = actual.map((member) => ({
+    hidden: mapScalars(member, [], hide),
+    shown: mapScalars(member, [], show),
+  }));
+
+  // The generated members are matched first, so that the wrong ones remain.
+  const isRevealed = ({ hidden, shown }: (typeof members)[number]): boolean => normalize(hidden) !== normalize(shown);
+  const extra = members.sort((one, other) => Number(isRevealed(one)) - Number(isRevealed(other)));
   const lacking = expected.filter((member) => {
-    const index = extra.findIndex((other) => isEquivalent(member, other));
+    const index = extra.findIndex(({ hidden }) => isEquivalent(member, hidden));
     return index < 0 || extra.splice(index, 1).length === 0;
   });
-  return lacking.length + extra.length === 0 ? [] : [{ path, expected: lacking, actual: extra, isPartial: true }];
+
+  if (lacking.length + extra.length === 0) return [];
+  return [{ path, expected: lacking, actual: extra.map(({ shown }) => shown), isPartial: true }];
+}
+
+/**
+ * Lists the values that all direct creations of one example have, which are therefore not generated.
+ *
+ * @param baselines the direct creations of each example
+ */
+export function listFixedValues(baselines: readonly (readonly Snapshot[])[]): ReadonlySet<string> {
+  const fixed = baselines.flatMap((snapshots) => {
+    const [first = [], ...others] = snapshots.map(({ state, response }) => {
+      const values: string[] = [];
+      mapScalars([state, response?.outputs], [], (value) => values.push(normalize(value)));
+      return values;
+    });
+    return first.filter((value) => others.every((values) => values.includes(value)));
+  });
+  return new Set(fixed);
 }
 
 /** Copies a value with other scalars. Their paths have no indexes, because the order of a list does not count. */

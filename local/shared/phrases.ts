@@ -46,3 +46,6 @@ export const FAILED_STEP = 'FAILED:';
 
 /** Begins the reason of a request that Lambda has given up on. */
 export const ENDED_WITHOUT_RESPONSE = 'The function ended without a response';
+
+/** Begins the check's hint that things may be deleted with the table or bucket that holds them. */
+export const DELETES_STORES = 'The check now deletes';

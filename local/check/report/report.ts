@@ -1,4 +1,5 @@
 /** Words the result of a check. */
+import { DELETES_STORES } from '../../shared/phrases';
 import { CheckResult, Finding, Obstacle } from '../model/result';
 import { RULES } from '../model/rule-book';
 
@@ -16,6 +17,10 @@ export function formatResult(
   const listSkipped = (reason: string): string =>
     skipped.flatMap((skip) => (skip.reason === reason ? [skip.rule] : [])).join(', ');
 
+  const leftoverTitle = hints.some((hint) => hint.startsWith(DELETES_STORES))
+    ? 'The handler did not delete these things:'
+    : 'The check did not delete these things. Delete them manually, unless they existed before:';
+
   const optOuts = findings.flatMap(({ optOut }) => optOut ?? []);
   const optOut = optOuts.find((rule) => rule === 'ownership') ?? optOuts[0];
   const closing = [
@@ -29,7 +34,7 @@ export function formatResult(
     formatHeadline(result),
     ...findings.map(formatFinding),
     ...obstacles.map(formatObstacle),
-    formatList('The check did not delete these things. Delete them manually, unless they existed before:', leftovers),
+    formatList(leftoverTitle, leftovers),
     formatList('Warnings:', warnings),
     formatList(
       'Skipped:',

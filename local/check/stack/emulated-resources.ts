@@ -6,6 +6,7 @@ import { Emulator } from '../../cloudformation/resources/emulator/emulator';
 import { deriveStackName, EmulatedResource } from '../../cloudformation/resources/emulator/emulator-stack';
 import { isEmulated } from '../../cloudformation/resources/registry';
 import { getErrorMessage } from '../../shared/json';
+import { DELETES_STORES } from '../../shared/phrases';
 
 const FIX = 'Nothing that existed was changed. Start a second, empty emulator for the check.';
 
@@ -13,11 +14,15 @@ const SUPPLY =
   'If the handler needs such a resource, create it in the emulator yourself. Then check a copy of the template that ' +
   "has its name in place of the resource, or check the handler's file.";
 
+/** The resources that handlers commonly keep their things in. */
+const STORE_TYPES = ['AWS::DynamoDB::Table', 'AWS::DynamoDB::GlobalTable', 'AWS::S3::Bucket', 'AWS::Cognito::UserPool'];
+
 export class EmulatedResources {
   private readonly emulator: Emulator;
   private readonly regions = new Map<string, string>();
   private readonly created: (EmulatedResource & { readonly type: string })[] = [];
   private readonly rejections: string[] = [];
+  private readonly standIns = new Set<string>();
   private conflict: string | undefined;
 
   constructor(url: string) {
@@ -33,6 +38,7 @@ export class EmulatedResources {
     this.regions.set(stackName, stackId.split(':')[3] ?? '');
     if (!isEmulated(type) || !reason.startsWith(STAND_IN_PREFIX)) return;
     const resource = `${logicalId} (${type})`;
+    this.standIns.add(resource);
     const why = reason.slice(STAND_IN_PREFIX.length);
     // A rejected resource becomes a stand-in with the same name, so the handler would work on the existing one.
     if (/already ?exist/i.test(why)) this.conflict ??= `${resource} already exists in the emulator.`;
@@ -42,6 +48,18 @@ export class EmulatedResources {
   /** Names the resources that the handler may need, but that the emulator has rejected or skipped. */
   describeRejections(): readonly string[] {
     return this.rejections.length === 0 ? [] : [...this.rejections, SUPPLY];
+  }
+
+  /** Advises on the things that the handler has left. The check cannot see whether they are in one of its resources. */
+  describeStores(): readonly string[] {
+    const stores = this.created
+      .filter(({ type }) => STORE_TYPES.includes(type))
+      .map(({ logicalId, type }) => `${logicalId} (${type})`)
+      .filter((resource) => !this.standIns.has(resource));
+    if (stores.length === 0) return [];
+
+    const advice = 'If the handler has left a thing elsewhere, delete that manually, unless it existed before.';
+    return [`${DELETES_STORES} ${stores.join(', ')} from the emulator, with all contents. ${advice}`];
   }
 
   /** A `FailureRule`, which runs before each operation. */

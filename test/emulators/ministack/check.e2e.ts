@@ -91,12 +91,12 @@ const HANDLER = `
     Promise.resolve(written).then(() => response.send(event, context, response.SUCCESS, {}, 'constant'));
   };`;
 
-function createApp(stackName: string, resources: object, properties: object = {}): string {
+function createApp(stackName: string, resources: object, properties: object = {}, ZipFile = HANDLER): string {
   const Resources = {
     ...resources,
     Function: {
       Type: 'AWS::Lambda::Function',
-      Properties: { Code: { ZipFile: HANDLER }, Handler: 'index.handler', Runtime: 'nodejs22.x', Timeout: 30 },
+      Properties: { Code: { ZipFile }, Handler: 'index.handler', Runtime: 'nodejs22.x', Timeout: 30 },
     },
     Checked: {
       Type: 'Custom::Thing',
@@ -202,6 +202,33 @@ test('a retained bucket that the check has created and filled is deleted, so tha
 
   expect([await check(), await check()]).toMatchObject(Array(2).fill({ code: 0, stderr: 'checking: create\n' }));
   await expect(s3.send(new HeadBucketCommand({ Bucket: 'checked-twice' }))).rejects.toMatchObject({ name: 'NotFound' });
+});
+
+test('the report does not ask the user to delete what is in a table that the check deletes', async () => {
+  const Table = { Type: KINDS.Table?.Type, Properties: { ...KINDS.Table?.Properties, TableName: 'left-rows' } };
+  const rowHandler = `
+    const response = require('cfn-response');
+    exports.handler = (event, context) => {
+      const headers = { 'X-Amz-Target': 'DynamoDB_20120810.PutItem', 'Content-Type': 'application/x-amz-json-1.0' };
+      const body = JSON.stringify({ TableName: event.ResourceProperties.Table, Item: { id: { S: 'row' } } });
+      const status = event.RequestType === 'Delete' ? response.FAILED : response.SUCCESS;
+      fetch(process.env.AWS_ENDPOINT_URL, { method: 'POST', headers, body })
+        .then(() => response.send(event, context, status, {}, 'row'));
+    };`;
+  const check = async (resources: object, name: unknown) =>
+    runCli(['check', createApp('Rows', resources, { Table: name }, rowHandler), '--endpoint', emulator]);
+
+  const own = await check({ Table }, { Ref: 'Table' });
+  const foreign = await check({}, 'left-rows');
+
+  expect([own.code, own.stdout]).toEqual([
+    1,
+    expect.stringContaining('The handler did not delete these things:\n  "row"'),
+  ]);
+  expect(own.stdout).toContain('hint: The check now deletes Table (AWS::DynamoDB::Table) from the emulator');
+  expect(own.stdout).not.toContain('Delete them manually');
+  await expect(KINDS.Table?.read('left-rows')).rejects.toMatchObject({ name: 'ResourceNotFoundException' });
+  expect([foreign.code, foreign.stdout]).toEqual([1, expect.stringContaining('Delete them manually')]);
 });
 
 describe("aws-cdk-lib's own handlers", () => {

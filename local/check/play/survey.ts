@@ -177,7 +177,7 @@ async function chooseVisibility(turn: Turn): Promise<Seen> {
     };
 
     if (subject.read === undefined) {
-      findings.decide('read', new Inconclusive('The check has no `read` method to call.'));
+      findings.decide('read', new Inconclusive(explainMissingRead(turn)));
     } else if (typeof readBefore === 'string') reject(readBefore, stepsBefore);
     else if (typeof readAfter === 'string') reject(readAfter, steps);
     else if (existence === undefined) findings.decide('read', skipReason);
@@ -187,6 +187,15 @@ async function chooseVisibility(turn: Turn): Promise<Seen> {
 
     return seen;
   });
+}
+
+/** The check sees a handler's methods only in its own process, and only if no wrapper hides them. */
+function explainMissingRead({ subject, findings }: Turn): string {
+  if (findings.api === 'custom_resource_kit') return 'The check cannot call a `read` method in Python.';
+  const hidesMethods = findings.usesRuntime && subject.api === 'plain';
+  return hidesMethods
+    ? 'Only checkHandler can call a `read` method, and only if it gets the handler without a wrapper.'
+    : 'The check has no `read` method to call.';
 }
 
 /** @returns whether `read` finds the thing, or the problem if it throws. Undefined if there is no `read`. */

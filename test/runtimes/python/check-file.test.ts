@@ -54,16 +54,17 @@ def delete(request):
 
 // crhelper sleeps only in a function with more than 135 seconds left. One such sleep exceeds the test's timeout.
 test.each([
-  ['crhelper, without its sleep', CRHELPER, 'responds to CloudFormation itself'],
-  ["this package's module", MODULE, 'behind a RelayProvider'],
+  ['crhelper, without its sleep', CRHELPER, 'responds to CloudFormation itself', 'has no `read` method'],
+  ["this package's module", MODULE, 'behind a RelayProvider', 'cannot call a `read` method in Python'],
 ])(
   'a handler with %s passes unedited',
-  async (_, source, style) => {
+  async (_, source, style, read) => {
     const file = writeFiles({ 'my-note.handler.py': source, 'notes.py': NOTES });
 
     const result = await checkUpdates(file, '--python', PYTHON, '--timeout', '300');
 
     expect(result).toEqual({ code: 0, output: expect.stringContaining(style), things: [] });
+    expect(result.output).toContain(read);
     expect(readdirSync(dirname(file)).sort()).toEqual(['my-note.handler.py', 'notes.py']);
   },
   110_000,

@@ -51,13 +51,14 @@ test('onEvent in TypeScript and isComplete in an ES module pass behind a Provide
 test('a file with defineHandler passes behind a ResourceProvider', async () => {
   const file = writeFiles({
     'note.handler.ts': `
-      import { rmSync, writeFileSync } from 'node:fs';
+      import { existsSync, rmSync, writeFileSync } from 'node:fs';
       import { defineHandler } from 'cdk-custom-resource-kit/runtime';
       export const handler = defineHandler({
         async apply({ properties }) {
           writeFileSync(process.env.FOLDER + '/' + properties.Name, properties.Config.Text);
           return { physicalResourceId: properties.Name };
         },
+        read: async ({ physicalResourceId }) => (existsSync(process.env.FOLDER + '/' + physicalResourceId) ? {} : undefined),
         delete: async ({ physicalResourceId }) => rmSync(process.env.FOLDER + '/' + physicalResourceId, { force: true }),
       });`,
   });
@@ -67,6 +68,7 @@ test('a file with defineHandler passes behind a ResourceProvider', async () => {
   const result = await checkUpdates(file);
 
   expect(result).toEqual({ code: 0, output: expect.stringContaining('behind a ResourceProvider'), things: [] });
+  expect(result.output).toContain('read: Only checkHandler can call a `read` method');
 }, 120_000);
 
 test.each([

@@ -180,7 +180,10 @@ export const OPTIONS = {
   },
   'resource-type': {
     value: 'TYPE',
-    help: ["For a handler file: the requests' ResourceType. Default: its contract's type,", 'or Custom::Resource.'],
+    help: [
+      "For a handler file: the requests' ResourceType. Default: its contract's type,",
+      'or Custom::Resource. Required if the code compares it with a Custom:: type.',
+    ],
   },
   verbose: { help: ['Print every event, not only failures, retained and custom resources.'] },
   logs: { help: ["Print the functions' logs."] },

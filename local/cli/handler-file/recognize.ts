@@ -12,6 +12,7 @@
  */
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { listComparedTypes, Source } from './compared-types';
 import { HandlerFileOptions, Style } from '../arguments/handler-file-options';
 import { UsageError } from '../usage-error';
 
@@ -39,10 +40,11 @@ const PYTHON_MODULE = /^\s*(from|import) +custom_resource_kit\b/m;
 const RESPONDING_LIBRARY =
   /['"][^'"\s]*cfn-(response|lambda)[^'"\s]*['"]|^\s*(from|import) .*\b(cfnresponse|crhelper)\b/m;
 
-/** @throws UsageError if the source leaves the function or the style open */
+/** @throws UsageError if the source leaves the function, the style or the resource type open */
 export function recognizeHandler(options: HandlerFileOptions): RecognizedHandler {
   const handler = findEntry(options.file, options.handler, HANDLER_NAMES, '--handler NAME');
-  const sources = readWithImports(handler.file);
+  const files = readWithImports(handler.file);
+  const sources = files.map(({ text }) => text).join('\n');
   const ownIsComplete = findExport(handler.file, IS_COMPLETE_NAMES);
   const isProvider = ON_EVENT_NAMES.includes(handler.name) || ownIsComplete !== undefined;
   const style = options.style ?? findStyle(sources) ?? (isProvider ? 'provider' : askForStyle(options.file));
@@ -59,7 +61,9 @@ export function recognizeHandler(options: HandlerFileOptions): RecognizedHandler
     handler,
     isComplete: hasIsComplete ? findEntry(file, name, names, '--is-complete FILE:NAME') : undefined,
     resourceType:
-      options.resourceType ?? (style === 'runtime' ? findContractType(sources) : undefined) ?? 'Custom::Resource',
+      options.resourceType ??
+      (style === 'runtime' ? findContractType(sources) : undefined) ??
+      chooseDefaultType(files, options.file),
     mentionsSns: /sns/i.test(sources),
   };
 }
@@ -94,6 +98,17 @@ function findContractType(sources: string): string | undefined {
   );
 }
 
+/** A type that the code names may be the one that it skips, so the user has to choose. */
+function chooseDefaultType(files: readonly Source[], file: string): string {
+  const types = listComparedTypes(files);
+  if (types.length === 0) return 'Custom::Resource';
+  throw new UsageError(
+    `${file} compares the request's ResourceType with [${types.join(', ')}], so it may do nothing for another type. ` +
+      'Pass --resource-type with the type that your template uses.',
+    'check',
+  );
+}
+
 function findEntry(file: string, given: string | undefined, names: readonly string[], option: string): Entry {
   const name = given ?? findExport(file, names);
   if (name !== undefined) return { file: resolve(file), name };
@@ -117,14 +132,14 @@ function findExport(file: string, names: readonly string[]): string | undefined 
 }
 
 /** Returns the source of a file, followed by those of the files that it imports, except for packages. */
-function readWithImports(entry: string): string {
+function readWithImports(entry: string): readonly Source[] {
   const files = new Set([entry]);
-  const sources: string[] = [];
+  const sources: Source[] = [];
 
   // A set's iterator also visits the members that are added meanwhile.
   for (const file of files) {
     const source = readSource(file);
-    sources.push(source);
+    sources.push({ file, text: source });
 
     const candidates = file.endsWith('.py')
       ? listPythonImports(source, [dirname(entry), dirname(file)])
@@ -132,7 +147,7 @@ function readWithImports(entry: string): string {
     for (const candidate of candidates.filter(isFile)) files.add(candidate);
   }
 
-  return sources.join('\n');
+  return sources;
 }
 
 function listPythonImports(source: string, folders: readonly string[]): readonly string[] {

@@ -55,6 +55,15 @@ const UNCLEAR = { 'a.js': 'exports.handler = async () => ({});' };
 test.each<[Record<string, string>, string[], RegExp]>([
   [UNCLEAR, [], /Cannot determine how .* responds[^]*--style provider/],
   [{ 'a.py': 'def main(e, c): pass' }, [], /exports none of .*--handler NAME/],
+  [
+    {
+      'a.py':
+        'import cfnresponse\nfrom kinds import NOTE\ndef handler(e, c): e["ResourceType"] in (NOTE, "Custom::Memo")',
+      'kinds.py': 'NOTE = "Custom::Note"',
+    },
+    [],
+    /a\.py compares the request's ResourceType with \[Custom::Memo, Custom::Note\].* Pass --resource-type/,
+  ],
   [{ 'a.go': '' }, [], /Cannot check a file of type \.go/],
   [UNCLEAR, ['--style', 'cdk'], /--style must be one of/],
   [UNCLEAR, ['--style', 'relay', '--is-complete', 'poll'], /requires --style provider/],

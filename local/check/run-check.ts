@@ -122,7 +122,7 @@ async function checkRules(check: Check, findings: Findings): Promise<Survey | un
     unclean: new Set(),
     failedRequests: [],
     failedWithoutThing: [],
-    generated: new GeneratedOutputs(check.ignore),
+    generated: new GeneratedOutputs(check.ignore, subject.secretOutputs),
     earlier: mayBeSetting ? await EarlierValues.record(observe, examples, getUnusedId(subject.resource)) : undefined,
     sharesThings: skip.ownership !== undefined,
   });
@@ -148,6 +148,7 @@ async function checkRules(check: Check, findings: Findings): Promise<Survey | un
     }
   }
 
+  for (const warning of survey.generated.describeChangedSecrets()) findings.warn(warning);
   await warnOfStuckRollback(survey);
 
   if ('bun' in process.versions) {

@@ -52,6 +52,8 @@ export interface Subject {
   readonly api: HandlerApi;
   /** The risk that `defineHandler` has warned of. */
   readonly warning?: string;
+  /** The secret outputs of the handler's contract. Undefined if it has none, or if a wrapper or another process hides it. */
+  readonly secretOutputs?: readonly string[];
   /** The outputs that the template reads, if there is a template. Others may be missing after an Update. */
   readonly outputsRead?: readonly string[];
   /** Those of them that the Create must return. For a template file, that excludes conditional reads. */

@@ -47,7 +47,7 @@ async function expectUpdated(survey: Survey, [from, to]: Change): Promise<void> 
     const created = await scenario.given(from);
     const keptIds = await listKeptIds(survey, scenario, { ...created, example: to });
     const updated = await scenario.deploy(created, to);
-    if (statesActualValues(updated.reason)) return rollBack(scenario, created, to);
+    if (statesActualValues(updated.reason)) return rollBack(survey, scenario, created, to);
 
     // An unused ID finds the thing if `observe` goes by the properties.
     hasExisted = [stripIdSuffix(updated.physicalId), getUnusedId(created.resource)].some((id) => keptIds.includes(id));
@@ -132,18 +132,18 @@ export function checkRollback(survey: Survey): Runs {
     expectDirectResult(survey, [from, to], async (scenario) => {
       const created = await scenario.given(from);
       const updated = await scenario.update(created, to);
-      if (statesActualValues(updated.reason)) return rollBack(scenario, created, to);
+      if (statesActualValues(updated.reason)) return rollBack(survey, scenario, created, to);
       if (!updated.ok && (await scenario.remains(created)) === false) survey.findings.warn(LOST_IN_FAILURE);
       const remedy = survey.findings.isBroken('update') ? 'fix "update"' : undefined;
       if (!updated.ok) throw new Inconclusive(`The Update to ${to.label} failed.`, remedy);
 
       if (updated.physicalId === created.physicalId) {
-        return expectRestored(scenario, await scenario.deploy(updated, from, 'rollback'));
+        return expectRestored(survey, scenario, created, await scenario.deploy(updated, from, 'rollback'));
       }
 
       // The rollback of a replacement is only a Delete, and CloudFormation keeps the old outputs.
       await scenario.delete(updated, 'rollback');
-      return expectRestored(scenario, { ...created, response: undefined });
+      return expectRestored(survey, scenario, created, { ...created, response: undefined });
     }),
   );
 }
@@ -162,7 +162,7 @@ export function checkFailedUpdate(survey: Survey): Runs {
         const problem = `The rollback returned a new ID, so the original ${quote(created)} is deleted.`;
         if (!exists) scenario.fail('lost-in-update', problem);
       }
-      return expectRestored(scenario, restored);
+      return expectRestored(survey, scenario, created, restored);
     }),
   );
 }
@@ -203,17 +203,20 @@ function affectsThing({ visibility, baselines }: Survey, [from, to]: Change): bo
 }
 
 /** After a failure that is sound, the thing only has to stay as it was. */
-async function rollBack(scenario: Scenario, created: Result, attempted: Example): Promise<Result> {
-  return expectRestored(scenario, await scenario.deploy(created, created.example, 'rollback', attempted));
+async function rollBack(survey: Survey, scenario: Scenario, created: Result, attempted: Example): Promise<Result> {
+  const restored = await scenario.deploy(created, created.example, 'rollback', attempted);
+  return expectRestored(survey, scenario, created, restored);
 }
 
-async function expectRestored(scenario: Scenario, restored: Result): Promise<Result> {
+async function expectRestored(survey: Survey, scenario: Scenario, created: Result, restored: Result): Promise<Result> {
   if (!restored.ok) {
     scenario.fail('update-fails', 'The rollback failed, so the stack is stuck in UPDATE_ROLLBACK_FAILED.');
   }
   if ((await scenario.exists(restored)) === false) {
     scenario.fail('lost-in-update', `The original thing ${quote(restored)} is gone.`);
   }
+
+  survey.generated.noteRollback(created, restored, survey.baselines);
   return restored;
 }
 

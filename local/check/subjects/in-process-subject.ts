@@ -31,6 +31,7 @@ export class InProcessSubject implements Subject {
   public readonly neverDeletes: boolean;
   public readonly api: HandlerApi;
   public readonly warning?: string;
+  public readonly secretOutputs?: readonly string[];
   public readonly read?: Subject['read'];
   private readonly function: InProcessFunction;
   /** The function that receives the current request. */
@@ -62,6 +63,7 @@ export class InProcessSubject implements Subject {
     const form = definition?.named ? 'defineNamedHandler' : 'defineHandler';
     this.api = inspection === undefined ? 'plain' : form;
     this.warning = definition?.warning;
+    this.secretOutputs = definition?.contract?.secretOutputs;
     // A `delete` that does not take the request cannot know which thing to delete.
     this.lacksDelete = definition?.lacksDelete === true || takesNoArgument(definition?.handlers.delete);
     this.neverDeletes = definition?.lacksDelete === true || hasEmptyBody(definition?.handlers.delete);

@@ -1,5 +1,6 @@
 /** The TypeScript handlers of docs/write pass the check as printed. handler-list.test.ts names the tests of the others. */
-import { randomUUID } from 'node:crypto';
+import { randomBytes, randomUUID } from 'node:crypto';
+import { aResource, InProcessStack } from './in-process-stack';
 import { loadHandler, loadModule, readSample } from './samples';
 import { checkHandler, type CheckHandlerOptions, type LambdaFunction } from '../../../local';
 import { HttpService, type ServiceRequest, type ServiceResponse } from '../../support/fakes/http-service';
@@ -30,9 +31,14 @@ const remove = async (id: string) => ({ deleted: things.delete(id), requestId: r
 
 beforeEach(() => things.clear());
 
-/** Rejects if the handler breaks a rule. Returns the rules that did not apply. */
+/** Rejects if the handler breaks a rule, or changes a secret. Returns the rules that did not apply. */
 async function check(handler: LambdaFunction, options: CheckHandlerOptions): Promise<string[]> {
-  const { skipped } = await checkHandler(handler, { allowAwsCredentials: true, onReport: () => {}, ...options });
+  const { skipped, warnings } = await checkHandler(handler, {
+    allowAwsCredentials: true,
+    onReport: () => {},
+    ...options,
+  });
+  expect(warnings.join()).not.toContain('secret output');
   return skipped.map(({ rule }) => rule);
 }
 
@@ -90,6 +96,60 @@ test('oauth-client.handler.ts passes the check', async () => {
   const examples = [{ redirectUri: 'https://example.com' }, { redirectUri: 'https://example.org' }];
 
   expect(await check(handler, { examples, observe: find })).toEqual([]);
+});
+
+describe('broker-user.handler.ts', () => {
+  const printed = readSample('write/secrets.md', 'broker-user.handler.ts');
+  const careless = printed.replace('found?.password ?? ', '');
+  const api = {
+    findUser: find,
+    putUser: async (name: string, user: Fields) => things.put(name, user),
+    deleteUser: remove,
+  };
+  const load = (code: string) => loadHandler(code, { './broker-api': api, 'node:crypto': { randomBytes } });
+  const reader = { name: 'ann', role: 'reader' };
+  const writer = { ...reader, role: 'writer' };
+
+  test.each([
+    ['as printed gets no warning', printed, []],
+    [
+      'with a new password in each apply gets a warning',
+      careless,
+      [expect.stringMatching(/"password".*write.secrets/)],
+    ],
+  ])('%s', async (_name, code, warnings) => {
+    const examples = [reader, writer, { ...writer, name: 'ben' }];
+
+    const result = await checkHandler(load(code), {
+      examples,
+      observe: find,
+      allowAwsCredentials: true,
+      onReport: () => {},
+    });
+
+    expect(result).toMatchObject({ verdict: 'no-bug', skipped: [], warnings });
+  });
+
+  test.each([
+    ['as printed keeps', printed, true],
+    ['with a new password in each apply breaks', careless, false],
+  ])("%s another resource's copy of the password in a rollback", async (_name, code, works) => {
+    const stack = new InProcessStack(load(code));
+    let copy: unknown;
+    stack.onOperation = (logicalId, _operation, { Value }) => {
+      if (logicalId === 'Copy') copy = Value;
+    };
+    const Copy = {
+      Type: 'AWS::SSM::Parameter',
+      Properties: { Type: 'String', Value: { 'Fn::GetAtt': ['User', 'password'] } },
+    };
+    await stack.deploy({ User: aResource(reader), Copy });
+
+    const status = await stack.deploy({ User: aResource(writer), Copy }, { siblingFails: true });
+
+    expect([status, things.get('ann')?.role]).toEqual(['UPDATE_ROLLBACK_COMPLETE', 'reader']);
+    expect(copy === things.get('ann')?.password).toBe(works);
+  });
 });
 
 test('restored-database.handler.ts passes the check', async () => {

@@ -21,6 +21,7 @@ const CHECKED_BY = {
   'replacement-and-ownership.md: // dns-record.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
   'assigned-ids.md: // oauth-client.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
   'secrets.md: // ping.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
+  'secrets.md: // broker-user.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
   'secret-shown-once.md: // access-key.handler.ts': 'emulators/ministack/access-key.e2e.ts',
   // excerpts.test.ts compares this page with the example that is checked.
   'restored-setting.md: handler = Handler(Retention, replace_on=["log_group_name"])':

@@ -39,6 +39,11 @@ const USER_MODULES = {
     export declare function findRecord(name: string): Promise<DnsRecord | undefined>;
     export declare function putRecord(name: string, record: DnsRecord): Promise<void>;
     export declare function deleteRecord(name: string): Promise<void>;`,
+  'broker-api.ts': `
+    type User = { readonly role: string; readonly password: string; readonly comment: string };
+    export declare function findUser(name: string): Promise<User | undefined>;
+    export declare function putUser(name: string, user: User): Promise<void>;
+    export declare function deleteUser(name: string): Promise<void>;`,
   'restored-databases.ts': `
     export declare function restore(id: string, snapshot: string, size: number): Promise<void>;
     export declare function find(id: string): Promise<{ readonly status: string; readonly host: string; readonly size: number } | undefined>;

@@ -52,6 +52,21 @@ def delete(request):
     notes.remove(request.physical_resource_id)
 `;
 
+test('a password that every apply generates gets a warning without its value', async () => {
+  const outputs = 'outputs={"password": "pw-" + os.urandom(8).hex(), "revision": os.urandom(8).hex()}, no_echo=True';
+  const source = `import os${MODULE.replace('Result(', `Result(${outputs}, `)}`;
+  const file = writeFiles({ 'user.py': source, 'notes.py': NOTES });
+  const skips = Object.keys(skipAllBut('failed-update') ?? {}).flatMap((rule) => ['--skip', `${rule}=to save time`]);
+
+  const { code, stdout } = await runCli([
+    ...['check', file, '--python', PYTHON, '--env', `FOLDER=${dirname(file)}`, ...skips],
+    ...['--example', '{"Name":"note","Config":{"Text":"a"}}', '--example', '{"Config.Text":"b"}'],
+  ]);
+
+  expect([code, stdout.match(/secret output "\w+"/g)]).toEqual([0, ['secret output "password"']]);
+  expect(stdout).not.toContain('pw-');
+}, 110_000);
+
 // crhelper sleeps only in a function with more than 135 seconds left. One such sleep exceeds the test's timeout.
 test.each([
   ['crhelper, without its sleep', CRHELPER, 'responds to CloudFormation itself', 'has no `read` method'],

@@ -1,5 +1,8 @@
 import { randomUUID } from 'node:crypto';
+import * as z from 'zod';
+import { defineHandler } from '../../../../lambda/runtime';
 import type { CheckHandlerOptions, CustomResourceRequest } from '../../../../local';
+import { defineResource } from '../../../../src/contract';
 import { createPlainHandler } from '../support/plain';
 import { check, skipAllBut } from '../support/run';
 
@@ -49,7 +52,6 @@ test.each<[string, Output]>([
 
 test.each<[string, Output, Output]>([
   ['the stored value', returnStored, returnStored],
-  ['a new value each time', () => randomUUID(), returnStored],
   ['the time, in whole days', () => new Date().toISOString().slice(0, 10), returnStored],
   ["a value from the stack's name, as a Create does", nameAfterStack, nameAfterStack],
   ['an empty value, as a Create does', () => '', () => ''],
@@ -69,4 +71,61 @@ test('an Update that blanks an output which is not generated breaks a rule', asy
   );
 
   expect(result).toMatchObject({ verdict: 'bug', rules: ['update'] });
+});
+
+describe('a rollback that generates an output again', () => {
+  const options = { examples: [{ size: 1 }, { size: 2 }], skip: skipAllBut('rollback', 'failed-update') };
+  const generate = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, randomUUID()]));
+  const listNamed = (warnings: readonly string[]) =>
+    warnings.flatMap((warning) => /^A rollback changes the secret output "(.+?)"/.exec(warning)?.[1] ?? []);
+
+  test('passes, with one warning that has no value', async () => {
+    const { verdict, warnings, report } = await checkOutput(() => `new_${randomUUID()}`);
+
+    expect([verdict, warnings]).toEqual([
+      'no-bug',
+      [
+        'A rollback changes the secret output "signingKey". The resources that use it keep the earlier value, which ' +
+          'may no longer work. Generate it once, and return that value from every Update, as docs/write/secrets.md shows.',
+      ],
+    ]);
+    expect(report).not.toMatch(/new_|whsec_/);
+  });
+
+  test.each(['rollback', 'failed-update'] as const)('is noticed by the rule %s alone', async (rule) => {
+    const { warnings } = await checkOutput(() => randomUUID(), { skip: skipAllBut(rule) });
+
+    expect(listNamed(warnings)).toEqual(['signingKey']);
+  });
+
+  test('gets no warning for an output in `ignore`', async () => {
+    expect((await checkOutput(() => randomUUID(), { ignore: ['signingKey'] })).warnings).toEqual([]);
+  });
+
+  test('gets a warning without a contract only if the name sounds like a secret itself', async () => {
+    const secrets = ['Password', 'api_key', 'db.token'];
+    const others = ['revision', 'SecretName', 'SecretArn', 'secret_version_id', 'PasswordVersion', 'AccessKeyId'];
+    const handler = defineHandler({
+      apply: async () => ({ outputs: generate([...secrets, ...others]), noEcho: true }),
+    });
+
+    expect(listNamed((await check(handler, options)).warnings)).toEqual(secrets);
+  });
+
+  test.each([[['login']], [[]]] as const)(
+    'gets a warning with a contract only for its secretOutputs %j',
+    async (secretOutputs) => {
+      const contract = defineResource({
+        resourceType: 'Custom::User',
+        properties: z.object({ size: z.number() }),
+        outputs: { login: 'string', syncToken: 'string' },
+        secretOutputs,
+      });
+      const handler = defineHandler(contract, {
+        apply: async () => ({ outputs: { login: randomUUID(), syncToken: randomUUID() } }),
+      });
+
+      expect(listNamed((await check(handler, options)).warnings)).toEqual(secretOutputs);
+    },
+  );
 });

@@ -4,6 +4,7 @@
  *
  * These are patterns, not a parser. They follow one assignment of the type or of a literal, regardless of its scope.
  */
+import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
 
 export interface Source {
   readonly file: string;
@@ -12,8 +13,12 @@ export interface Source {
 
 const QUOTED = String.raw`"[^"\\\n]*(?:\\.[^"\\\n]*)*"|'[^'\\\n]*(?:\\.[^'\\\n]*)*'`;
 
+/** A regular expression may contain quotes. Unlike a division, it follows an operator or a bracket. */
+const REGEX = String.raw`/(?<=(?:[(,=:[!&|?]|=>|return)\s*/)(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\\n[])+/`;
+const TEMPLATE = String.raw`\x60[^\x60\\]*(?:\\[^][^\x60\\]*)*\x60`;
+
 /** One pattern matches both comments and strings, because each may contain the other's signs. */
-const NODE_PROSE = new RegExp(String.raw`//.*|/\*[^]*?\*/|${QUOTED}|\x60[^\x60\\]*(?:\\[^][^\x60\\]*)*\x60`, 'g');
+const NODE_PROSE = new RegExp(String.raw`//.*|/\*[^]*?\*/|${REGEX}|${QUOTED}|${TEMPLATE}`, 'g');
 const PYTHON_PROSE = new RegExp(`#.*|"""[^]*?"""|'''[^]*?'''|${QUOTED}`, 'g');
 const KEPT_STRING = /^["'`](Custom::[\w@-]+|ResourceType)["'`]$/;
 
@@ -48,7 +53,8 @@ export function listComparedTypes(sources: readonly Source[]): readonly string[]
     return listMatches([value, ...assigned].join(), `(${LITERAL})`).flat();
   });
 
-  return [...new Set(types)].map((literal) => literal.slice(1, -1));
+  // A bundle of this library's runtime has that function's comparisons, which are not the author's.
+  return [...new Set(types)].map((literal) => literal.slice(1, -1)).filter((type) => !hasRoutineIdChanges(type));
 }
 
 /** Removes the comments, and empties each string that is neither a type nor the field's name. */

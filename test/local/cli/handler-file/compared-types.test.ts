@@ -20,6 +20,8 @@ test.each([
   ['enum Types { A = "Custom::A", B = "Custom::B" }\nswitch (event.ResourceType) { case Types.B: }', 'B'],
   ['const Types = { a: "Custom::A", b: "Custom::B" };\nif (Types.a === event.ResourceType) {}', 'A'],
   ['fetch("https://example.com/*"); if (request.resourceType === "Custom::A") {} /* end */', 'A'],
+  ['name.replace(/["`/]/g, a / 2); if (event.ResourceType === "Custom::A") { b / 2 }', 'A'],
+  ['const type = request.ResourceType;\nconst isRoutine = type === "Custom::DeployTask";', ''],
   ['// if (event.ResourceType === "Custom::A") {}', ''],
   ["/* It's retired:\n event.ResourceType === 'Custom::A' */", ''],
   ['log(`event.ResourceType === "Custom::A"`, "ResourceType == \'Custom::B\'")', ''],

@@ -171,11 +171,11 @@ function compareLists(
 export function listFixedValues(baselines: readonly (readonly Snapshot[])[]): ReadonlySet<string> {
   const fixed = baselines.flatMap((snapshots) => {
     const [first = [], ...others] = snapshots.map(({ state, response }) => {
-      const values: string[] = [];
-      mapScalars([state, response?.outputs], [], (value) => values.push(normalize(value)));
+      const values = new Set<string>();
+      mapScalars([state, response?.outputs], [], (value) => values.add(normalize(value)));
       return values;
     });
-    return first.filter((value) => others.every((values) => values.includes(value)));
+    return [...first].filter((value) => others.every((values) => values.has(value)));
   });
   return new Set(fixed);
 }

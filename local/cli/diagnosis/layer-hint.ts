@@ -1,4 +1,4 @@
-/** The hint for a function with layers that lacks a module or a file. In Lambda, a layer may provide that. */
+/** The hint for a function that lacks a module or a file which, in Lambda, a layer or its bundling may provide. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { FunctionDefinition } from '../../lambda/function-definition';
@@ -16,6 +16,10 @@ const IMPORT_HINT =
 
 const INSTALL = 'with npm, or with pip in the Python that you pass with --python';
 
+const UNBUNDLED_HINT =
+  "The function's asset was not bundled, so it runs from its source folder. Install the packages of its " +
+  'requirements.txt in the active virtual environment, or those of its package.json with npm.';
+
 /** A reason does not always name its function. So a hint applies if the function has logged the same missing name. */
 export class LayerHints {
   /** By the name of what is missing. */
@@ -26,7 +30,10 @@ export class LayerHints {
   observe({ functionName, message }: LogLine): void {
     const name = findMissingName(message);
     if (name === undefined) return;
-    const layers = this.findDefinition(functionName)?.listLayers?.();
+    const definition = this.findDefinition(functionName);
+    if (definition?.isUnbuilt) return void this.hints.set(name, UNBUNDLED_HINT);
+
+    const layers = definition?.listLayers?.();
     if (layers === undefined) return;
 
     this.hints.set(name, importsLayerFile(message, layers) ? IMPORT_HINT : describeLayers(layers));

@@ -150,7 +150,10 @@ type Artifact = Readonly<Record<string, unknown>>;
 /** Returns the artifacts in the assembly's manifest, by ID. */
 function readArtifacts(directory: string): ReadonlyMap<string, Artifact> {
   if (!hasManifest(directory)) {
-    throw new Error(`"${directory}" contains no manifest.json. Specify the folder that cdk synth writes.`);
+    throw new Error(
+      `"${directory}" contains no manifest.json. Specify the folder that cdk synth writes. If this is that folder, ` +
+        'the synthesis may have failed. If it needs Docker, see docs/test/local-deployments.md#synthesize-without-docker.',
+    );
   }
   const { artifacts } = toRecord(readJson(join(directory, 'manifest.json')));
   return new Map(Object.entries(toRecord(artifacts)).map(([id, artifact]) => [id, toRecord(artifact)]));

@@ -16,7 +16,7 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
-import { hasManifest, listPublishedFiles } from './cloud-assembly';
+import { hasManifest, listPublishedFiles, PublishedFile } from './cloud-assembly';
 import { isObject, Value } from '../template/value';
 
 export class FunctionCode {
@@ -38,22 +38,25 @@ export class FunctionCode {
 
   /**
    * @param prefix selects the entries to unpack, if the asset is an archive
-   * @returns the folder with a layer's content, or undefined if that is not an asset
+   * @returns the folder with a layer's content, or undefined if that is not an asset, or was not bundled
    */
   findLayer(objectKey: string, directory: string, prefix: string): string | undefined {
-    const asset = this.findFile(objectKey, directory);
+    const asset = this.isUnbuilt(objectKey, directory) ? undefined : this.findFile(objectKey, directory);
     return asset === undefined ? undefined : this.unpack(asset, prefix);
   }
 
-  /** Whether the code is a source folder, which the manifest names by its absolute path. */
+  /** Whether the asset is a source folder, which the CDK has not bundled, or may be the copy of one. */
   isUnbuilt(objectKey: string, directory: string): boolean {
-    const files = hasManifest(directory) ? listPublishedFiles(directory) : [];
-    return files.some((file) => file.objectKey === objectKey && isAbsolute(file.path));
+    const files = listAssets(directory);
+    const published = files.find((file) => file.objectKey === objectKey);
+    // Only the copy of an earlier version is left, and that was probably synthesized like the current one.
+    return published === undefined ? files.some(isSourceFolder) : isSourceFolder(published);
   }
 
   /** Finds a file asset in the assembly, or else its copy beside the state file. */
   findFile(objectKey: string, directory: string): string | undefined {
-    return findAsset(objectKey, this.kept === undefined ? [directory] : [directory, this.kept]);
+    const source = listAssets(directory).find((file) => file.objectKey === objectKey && isSourceFolder(file));
+    return source?.path ?? findAsset(objectKey, this.kept === undefined ? [directory] : [directory, this.kept]);
   }
 
   /** Removes the temporary folders of inline code and of unpacked archives. */
@@ -115,15 +118,29 @@ export class FunctionCode {
  * published as `<hash>.zip` is stored as `asset.<hash>`.
  *
  * @param folders the assembly's folder, followed by other folders to search
+ * @returns undefined also for a source folder around one of those. That is a whole project, which cannot be kept
  */
 export function findAsset(objectKey: string, folders: readonly string[]): string | undefined {
   const [directory = '.'] = folders;
-  const files = existsSync(join(directory, 'manifest.json')) ? listPublishedFiles(directory) : [];
-  const published = files.find((file) => file.objectKey === objectKey);
-  if (published !== undefined) return resolve(directory, published.path);
+  const published = listAssets(directory).find((file) => file.objectKey === objectKey);
+  if (published !== undefined) {
+    const path = resolve(directory, published.path);
+    const isProject = isSourceFolder(published) && folders.some((folder) => resolve(folder).startsWith(path + sep));
+    return isProject ? undefined : path;
+  }
+
   const name = `asset.${basename(objectKey, '.zip')}`;
   const candidates = folders.flatMap((folder) => [join(folder, name), join(folder, `${name}.zip`)]);
   return candidates.find((path) => existsSync(path));
+}
+
+function listAssets(directory: string): readonly PublishedFile[] {
+  return hasManifest(directory) ? listPublishedFiles(directory) : [];
+}
+
+/** The CDK names an asset by its absolute path if it has skipped the bundling, or with `--no-staging`. */
+function isSourceFolder({ path }: PublishedFile): boolean {
+  return isAbsolute(path) && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
 /** Marks the end of an archive's directory. Lambda's archives are far smaller than the 4 GB that require ZIP64. */

@@ -70,7 +70,7 @@ describe('findStack rejects', () => {
       'a folder that is not an assembly',
       empty,
       undefined,
-      `"${empty}" contains no manifest.json. Specify the folder that cdk synth writes.`,
+      `"${empty}" contains no manifest.json. Specify the folder that cdk synth writes. If this is that folder, the synthesis may have failed. If it needs Docker, see docs/test/local-deployments.md#synthesize-without-docker.`,
     ],
   ])('%s', (_, directory, name, message) => {
     expect(() => findStack(directory, name)).toThrow(new Error(message));

@@ -1,0 +1,111 @@
+/** Apps that were synthesized without bundling, as by `cdk ls`. */
+import { execSync } from 'node:child_process';
+import { appendFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { App, CustomResource, DockerImage, Duration, NestedStack, Stack } from 'aws-cdk-lib';
+import * as lambda from 'aws-cdk-lib/aws-lambda';
+import { skipAllBut } from '../../check/support/run';
+import { writeFiles } from '../../cli/handler-file/write-files';
+import { runCli } from '../../cli/support/run-cli';
+
+const FEW_RULES = Object.keys(skipAllBut() ?? {}).flatMap((rule) => ['--skip', `${rule}=to save time`]);
+const BUNDLING = { bundling: { image: DockerImage.fromRegistry('unused') } };
+
+const HANDLER = `require('greeter');
+exports.handler = async ({ StackId, RequestId, LogicalResourceId, ResponseURL }) => {
+  const body = JSON.stringify({ Status: 'SUCCESS', StackId, RequestId, LogicalResourceId, PhysicalResourceId: 'a' });
+  await fetch(ResponseURL, { method: 'PUT', body });
+};`;
+
+const INSTALLED = { 'function/index.js': HANDLER, 'function/node_modules/greeter/index.js': '' };
+
+const writeProject = (files: Readonly<Record<string, string>>): string =>
+  dirname(writeFiles({ 'cdk.json': '{}', ...files }));
+
+interface Options {
+  readonly code?: lambda.Code;
+  readonly handler?: string;
+  readonly layer?: lambda.Code;
+  readonly version?: number;
+}
+
+function synthesize(project: string, { code, handler = 'index.handler', layer, version = 1 }: Options = {}): string {
+  const app = new App({ outdir: join(project, 'cdk.out'), postCliContext: { 'aws:cdk:bundling-stacks': [] } });
+  const stack = new Stack(app, 'Shop');
+  const nested = new NestedStack(stack, 'Providers');
+  const { functionArn } = new lambda.Function(nested, 'Function', {
+    code: code ?? lambda.Code.fromAsset(join(project, 'function'), BUNDLING),
+    handler,
+    layers: layer && [new lambda.LayerVersion(nested, 'Layer', { code: layer })],
+    runtime: lambda.Runtime.NODEJS_22_X,
+    timeout: Duration.seconds(30),
+    retryAttempts: 0,
+  });
+  new CustomResource(stack, 'Thing', { serviceToken: functionArn, properties: { version } });
+  return app.synth().directory;
+}
+
+test('a source folder runs through a deployment, the rollback of a change to it, and destroy', async () => {
+  const project = writeProject(INSTALLED);
+  const state = ['--state', join(project, 'local.json')];
+
+  const created = await runCli(['deploy', synthesize(project), ...state]);
+  appendFileSync(join(project, 'function/index.js'), '// changed');
+  const assembly = synthesize(project, { version: 2 });
+  const rolledBack = await runCli(['deploy', assembly, ...state, '--force-rollback']);
+  const destroyed = await runCli(['destroy', assembly, ...state]);
+
+  expect([created.code, destroyed.code]).toEqual([0, 0]);
+  expect(rolledBack.stdout).toContain('Shop: UPDATE_ROLLBACK_COMPLETE');
+}, 60_000);
+
+test('a source folder may be the whole project, with the assembly and the state file', async () => {
+  const project = writeProject(INSTALLED);
+  const code = lambda.Code.fromAsset(project, BUNDLING);
+  const assembly = synthesize(project, { code, handler: 'function/index.handler' });
+
+  expect(await runCli(['deploy', assembly, '--state', join(project, 'local.json')])).toMatchObject({ code: 0 });
+}, 60_000);
+
+test('a missing package gets no verdict, and the remedy leads to one', async () => {
+  const project = writeProject({
+    'function/index.js': HANDLER,
+    'function/package.json': JSON.stringify({ dependencies: { greeter: 'file:../greeter' } }),
+    'greeter/package.json': JSON.stringify({ name: 'greeter', version: '1.0.0' }),
+    'greeter/index.js': '',
+  });
+  const assembly = synthesize(project);
+
+  const deployed = await runCli(['deploy', assembly]);
+  const { code, stderr } = await runCli(['check', assembly, ...FEW_RULES]);
+
+  expect(deployed.stdout).toMatch(/hint: .*not bundled.*package\.json/);
+  expect(code).toBe(2);
+  execSync(`${/npm install .*/.exec(stderr)?.[0]} --offline --no-audit`);
+  expect(await runCli(['check', assembly, ...FEW_RULES])).toMatchObject({ code: 0 });
+}, 60_000);
+
+test.each<[string, Record<string, string>, RegExp]>([
+  ['TypeScript', { 'function/index.ts': '' }, /not bundled.*without-docker/],
+  ['a handler that the bundling would write', { 'function/src/main.js': '' }, /not bundled.*without-docker/],
+  ['a file that the bundling would add', { 'function/index.js': "require('./generated');" }, /needs a build/],
+  ['syntax that the bundling would compile', { 'function/index.js': 'const page = <p />;' }, /needs a build/],
+])(
+  '%s gets no verdict',
+  async (_, files, message) => {
+    const { code, stdout, stderr } = await runCli(['check', synthesize(writeProject(files)), ...FEW_RULES]);
+
+    expect([code, stdout + stderr]).toEqual([2, expect.stringMatching(message)]);
+  },
+  60_000,
+);
+
+test('a package of a layer that was not bundled gets no verdict', async () => {
+  const project = writeProject({ 'layer/package.json': '{}' });
+  const layer = lambda.Code.fromAsset(join(project, 'layer'), BUNDLING);
+  const assembly = synthesize(project, { code: lambda.Code.fromInline(HANDLER), layer });
+
+  const { code, stderr } = await runCli(['check', assembly, ...FEW_RULES]);
+
+  expect([code, stderr]).toEqual([2, expect.stringContaining('cannot load "greeter"')]);
+}, 60_000);

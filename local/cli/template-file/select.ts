@@ -3,6 +3,7 @@ import type { TemplateFile } from './convert';
 import { extractResource, isAttached, listNames, listObjects, listObjectsOutsideIfs } from './extract';
 import { FUNCTION_TYPE } from './functions';
 import { findHandlerArguments, PackagedTemplate, packageTemplate } from './local-code';
+import { addQueueMappings } from './queues';
 import { AssemblyFolder, HARMLESS_TRANSFORM, SAM_TRANSFORM } from '../../cloudformation/assembly/cloud-assembly';
 import { isCustomResource } from '../../cloudformation/events/stack-event';
 import { createPlan, Plan } from '../../cloudformation/stack/plan';
@@ -58,7 +59,7 @@ export function selectResource(
   }
 
   expectRunnable(file, { logicalId, extract }, plan.conditions);
-  return { logicalId, extract, folders: file.folders };
+  return { logicalId, extract: addQueueMappings(extract, file.template), folders: file.folders };
 }
 
 /** Names the line of the path, or else that of the nearest path above it. */

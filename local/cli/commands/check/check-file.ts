@@ -1,11 +1,10 @@
 /** Checks a handler file, as the only custom resource of a temporary app. */
 import { relative } from 'node:path';
+import { NO_RESPONSE } from './behind-queue';
 import { check } from './check';
 import { CheckResult } from '../../../check/model/result';
-import { NO_RESPONSE_RECEIVED } from '../../../cloudformation/protocol/messages';
 import { InvocationRecord } from '../../../lambda/invocation';
 import { isRecord } from '../../../shared/json';
-import { ENDED_WITHOUT_RESPONSE } from '../../../shared/phrases';
 import { CheckCommand } from '../../arguments/command-line';
 import { HandlerFileOptions } from '../../arguments/handler-file-options';
 import { Entry, recognizeHandler, RecognizedHandler } from '../../handler-file/recognize';
@@ -25,9 +24,6 @@ const STYLE_DESCRIPTIONS: Readonly<Record<RecognizedHandler['style'], string>> =
   sns: 'behind an SNS topic',
   runtime: 'behind a ResourceProvider',
 };
-
-/** The reasons of a request that has got no response, once the function has ended or after `--timeout`. */
-const NO_RESPONSE = new RegExp(`${ENDED_WITHOUT_RESPONSE}|${NO_RESPONSE_RECEIVED}`);
 
 /** A file that only mentions a library such as `cfnresponse` is taken for one that responds itself. */
 const STYLE_HINT =

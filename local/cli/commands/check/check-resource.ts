@@ -1,4 +1,5 @@
 /** Runs the rules against a resource whose stack is deployed, and prints the report. */
+import { findQueueObstacle } from './behind-queue';
 import { expectPackages } from './missing-package';
 import { PreparedCheck } from './prepare-check';
 import { findBuildObstacle } from './unbuilt-code';
@@ -63,7 +64,7 @@ export async function checkResource(found: FoundResource, context: PreparedCheck
 
 /** @throws UsageError if the handler has not run at all, for lack of a package */
 function allowForLocalLimits(result: CheckResult, found: FoundResource, context: PreparedCheck): CheckResult {
-  const { command, cloudFormation } = context;
+  const { command, cloudFormation, mappings } = context;
   const { lambda } = cloudFormation;
   const token = String(found.request.properties.ServiceToken);
   const [functionArn = token] = found.topics.listSubscribers(token);
@@ -74,7 +75,9 @@ function allowForLocalLimits(result: CheckResult, found: FoundResource, context:
   const unbuilt = findBuildObstacle(steps, handlers, command.templateFile !== undefined);
   expectPackages(result, functionArn, lambda, command.handlerFile !== undefined, unbuilt);
 
-  return unbuilt === undefined ? result : withholdVerdict(result, unbuilt);
+  const inputs = [found.request.properties, ...handlers.map(({ environment }) => environment)];
+  const obstacle = unbuilt ?? findQueueObstacle(result, mappings.find(inputs, cloudFormation.events));
+  return obstacle === undefined ? result : withholdVerdict(result, obstacle);
 }
 
 function createSubject({ request, send }: FoundResource, context: PreparedCheck): DeployedSubject {

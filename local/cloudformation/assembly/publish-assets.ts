@@ -3,7 +3,7 @@
  * Function code is left out, because it runs from the assembly.
  */
 import { readFileSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { isAbsolute, join, resolve } from 'node:path';
 import { listPublishedFiles, type AssemblyStack, type PublishedFile } from './cloud-assembly';
 import { zipFolder } from './zip-folder';
 import { toRecord } from '../../shared/json';
@@ -73,8 +73,8 @@ async function publish(file: PublishedFile, directory: string, to: Destination):
     .replaceAll('${AWS::Partition}', findPartition(region));
   const object = `${bucket}/${file.objectKey.split('/').map(encodeURIComponent).join('/')}`;
 
-  // The key is a hash of the content.
-  if ((await send('HEAD', object)).ok) return undefined;
+  // The key is a hash of the content, unless the CDK has skipped the bundling.
+  if (!isAbsolute(file.path) && (await send('HEAD', object)).ok) return undefined;
 
   // If the bucket exists, this fails, and the upload decides.
   await send('PUT', bucket, region === 'us-east-1' ? '' : describeLocation(region));

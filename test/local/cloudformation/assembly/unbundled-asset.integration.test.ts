@@ -1,9 +1,13 @@
 /** Apps that were synthesized without bundling, as by `cdk ls`. */
 import { execSync } from 'node:child_process';
-import { appendFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { App, CustomResource, DockerImage, Duration, NestedStack, Stack } from 'aws-cdk-lib';
+import { App, CfnResource, CustomResource, DockerImage, Duration, NestedStack, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
+import { Asset } from 'aws-cdk-lib/aws-s3-assets';
+import { findStack } from '../../../../local/cloudformation/assembly/cloud-assembly';
+import { publishAssets } from '../../../../local/cloudformation/assembly/publish-assets';
+import { FakeS3 } from '../../../support/fakes/s3';
 import { skipAllBut } from '../../check/support/run';
 import { writeFiles } from '../../cli/handler-file/write-files';
 import { runCli } from '../../cli/support/run-cli';
@@ -45,12 +49,11 @@ function synthesize(project: string, { code, handler = 'index.handler', layer, v
   return app.synth().directory;
 }
 
-test('a source folder runs through a deployment, the rollback of a change to it, and destroy', async () => {
+test('a source folder runs through a deployment, a rollback and destroy', async () => {
   const project = writeProject(INSTALLED);
   const state = ['--state', join(project, 'local.json')];
 
   const created = await runCli(['deploy', synthesize(project), ...state]);
-  appendFileSync(join(project, 'function/index.js'), '// changed');
   const assembly = synthesize(project, { version: 2 });
   const rolledBack = await runCli(['deploy', assembly, ...state, '--force-rollback']);
   const destroyed = await runCli(['destroy', assembly, ...state]);
@@ -109,3 +112,22 @@ test('a package of a layer that was not bundled gets no verdict', async () => {
 
   expect([code, stderr]).toEqual([2, expect.stringContaining('cannot load "greeter"')]);
 }, 60_000);
+
+test('the emulator gets the current content of a source folder, although its key stays the same', async () => {
+  const project = writeProject({ 'site/index.html': 'first page' });
+  const app = new App({ outdir: join(project, 'cdk.out'), postCliContext: { 'aws:cdk:bundling-stacks': [] } });
+  const stack = new Stack(app, 'Shop');
+  const { s3ObjectKey } = new Asset(stack, 'Site', { path: join(project, 'site'), ...BUNDLING });
+  new CfnResource(stack, 'Reader', { type: 'Custom::Reader', properties: { s3ObjectKey } });
+  const deployed = findStack(app.synth(), 'Shop');
+  const s3 = await FakeS3.start();
+  const environment = { region: 'us-east-1', accountId: '123456789012', signal: new AbortController().signal };
+
+  await publishAssets(deployed, { emulator: s3.endpoint, ...environment });
+  writeFileSync(join(project, 'site/index.html'), 'second page');
+  await publishAssets(deployed, { emulator: s3.endpoint, ...environment });
+  await s3.close();
+
+  const contents = [...s3.objects.values()].map(({ bytes }) => String(bytes));
+  expect(contents).toContainEqual(expect.stringContaining('second page'));
+});

@@ -5,14 +5,14 @@ A template shows neither that a string was a date, nor which class a dict came f
 
 from __future__ import annotations
 
-import dataclasses
 import enum
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ._cdk_conversion import is_instance, list_members
 from ._cdk_receiving import receive
 from ._cdk_spelling import has_spelling, is_url
-from ._fields import find_key, is_model, list_accepted_names, list_field_names, match_fields
+from ._fields import find_key, match_fields
 from ._properties import convert_to_json
 
 
@@ -80,23 +80,6 @@ def _unwrap(value: Any) -> Any:
     if isinstance(value, enum.Enum):
         return _unwrap(value.value)
     return _unwrap(value.root) if getattr(type(value), "__pydantic_root_model__", False) else value
-
-
-def is_instance(value: object) -> bool:
-    """Whether a value is an instance of a dataclass or a model."""
-    return is_model(type(value)) or dataclasses.is_dataclass(type(value))
-
-
-def list_members(instance: object) -> dict[str, object]:
-    """Returns the fields by the names of their properties, and a model's extra members."""
-    fields = {key: getattr(instance, name) for name, key in list_property_names(type(instance)).items()}
-    return {**fields, **(getattr(instance, "model_extra", None) or {})}
-
-
-def list_property_names(kind: Any) -> dict[str, str]:
-    """Returns the name under which a class accepts each of its fields, which may be an alias."""
-    config = kind.model_config if is_model(kind) else None
-    return {name: list_accepted_names(kind, name, config)[0] for name in list_field_names(kind) or []}
 
 
 def _find_class(instance: object) -> object:

@@ -8,7 +8,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from ._cdk_arrival import is_instance, list_members, list_property_names
+from ._cdk_conversion import is_instance, list_members, list_property_names
 from ._fields import is_model
 
 

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import dataclasses
-import enum
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from aws_cdk import Aws
 
-from ._cdk_arrival import Arrival, is_instance, list_arrivals, list_members, list_property_names
+from ._cdk_arrival import Arrival, list_arrivals
+from ._cdk_conversion import Converter, list_members, list_property_names
 from ._cdk_defaults import may_differ_in_each_run
-from ._cdk_spelling import has_spelling, hides_token, sort_elements, spell_scalar
+from ._cdk_spelling import hides_token
 from ._cdk_tokens import contains_token, is_jsii_object, is_token
 from ._fields import Renamer, is_model, match_fields
 from ._properties import Parser, convert_to_json, describe_type, is_required
@@ -36,7 +36,7 @@ class Prepared(NamedTuple):
 
 
 def prepare_properties(kind: type, given: Mapping[str, object], tags_property: str | None) -> Prepared:
-    converter = _Converter()
+    converter = _CheckingConverter()
     properties = converter.convert_record(kind, given, "properties")
     if converter.issues:
         return Prepared(properties, converter.issues)
@@ -58,8 +58,8 @@ def prepare_properties(kind: type, given: Mapping[str, object], tags_property: s
     return Prepared(properties, issues, [one for one in arrivals if one.is_other_class])
 
 
-class _Converter:
-    """Converts values to JSON, in which the handler finds them again. Tokens stay as they are."""
+class _CheckingConverter(Converter):
+    """Lists the values that a template cannot carry. Tokens stay as they are."""
 
     def __init__(self) -> None:
         self.issues: list[str] = []
@@ -69,42 +69,23 @@ class _Converter:
         converted = {}
         for key, member in members.items():
             if member is not None:
-                converted[key] = self._convert(member, f"{path}.{key}")
+                converted[key] = self.convert(member, f"{path}.{key}")
             elif key not in fields:
                 self.issues.append(f"{path}.{key} is not declared")
             elif not _is_none_if_omitted(kind, fields[key]):
                 self.issues.append(f"{path}.{key} is None, which jsii omits (pass a value, or make None its default)")
         return converted
 
-    def _convert(self, value: Any, path: str) -> object:
-        kind = type(value)
-        if is_jsii_object(value):
-            return value
-        if isinstance(value, enum.Enum):
-            return self._convert(value.value, path)
-        if isinstance(value, (list, tuple)):
-            return [self._convert(element, f"{path}[{index}]") for index, element in enumerate(value)]
-        if isinstance(value, Mapping):
-            members = {str(convert_to_json(key)): member for key, member in value.items()}
-            return {key: self._convert(member, f"{path}.{key}") for key, member in members.items()}
-        if getattr(kind, "__pydantic_root_model__", False):
-            return self._convert(value.root, path)
-        if is_instance(value):
-            return self._convert_instance(value, path)
-        if has_spelling(value):
-            return self._spell(value, path)
+    def convert(self, value: Any, path: str) -> object:
+        return value if is_jsii_object(value) else super().convert(value, path)
 
+    def _convert_scalar(self, value: object, path: str) -> object:
         if problem := _find_problem(value):
             self.issues.append(f"{path} {problem}")
         return value
 
     def _spell(self, value: object, path: str) -> object:
-        spelled: object
-        if isinstance(value, (set, frozenset)):
-            spelled = sort_elements([self._convert(element, path) for element in value])
-        else:
-            spelled = spell_scalar(value)
-
+        spelled = super()._spell(value, path)
         if hides_token(spelled):
             self.issues.append(
                 f"{path} is {describe_type(value)}, which cannot hold a token or a dynamic reference ({_PASS_JSON})"

@@ -1,4 +1,4 @@
-"""Spells the values that JSON lacks, and that pydantic parses. Only an app imports this file.
+"""Spells the values that JSON lacks, and that pydantic parses. Only apps and tests import this file.
 
 A spelling is a wire format, because another one replaces a thing under `replace_on`. pydantic has changed its own
 between versions (https://github.com/pydantic/pydantic-core/pull/887), so these are written here. Never change one.

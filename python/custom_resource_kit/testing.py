@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ._properties import convert_to_json
+from ._cdk_conversion import Converter
 from ._wire import NOTHING_CREATED, split_physical_id, stringify_scalar
 
 __all__ = ["DeploymentFailed", "LocalResource", "StackStuck"]
@@ -34,6 +34,9 @@ class LocalResource:
     It sends what CloudFormation sends: a Delete after a failed Create, an Update with the old properties after a
     failed Update, and a Delete for the old thing after a replacement. It polls pending work almost without pauses,
     up to 720 times.
+
+    Keywords take what the construct of `define_construct` takes, such as nested models, URLs, dates and sets, and are
+    sent as its template has them. A pydantic model in place of all properties is sent as its own JSON.
 
     If the handler fails, `create` and `update` play the rollback, and then raise `DeploymentFailed`. If the rollback or
     `delete` fails, they raise `StackStuck`.
@@ -219,7 +222,9 @@ def _read_state(response: Mapping[str, Any], properties: Mapping[str, object]) -
 def _merge(properties: Any, current: Mapping[str, object], changes: Mapping[str, object]) -> Mapping[str, object]:
     if hasattr(properties, "model_dump"):
         properties = properties.model_dump(mode="json", by_alias=True)
-    base, changed = convert_to_json(current if properties is None else properties), convert_to_json(changes)
+
+    base = Converter().convert(current if properties is None else properties, "properties")
+    changed = Converter().convert(changes, "properties")
     if not isinstance(base, dict) or not isinstance(changed, dict):
         raise TypeError(f"The properties must be a dict or a dataclass, but are {type(properties).__name__}.")
     return base | changed

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from ._cdk_conversion import is_instance, list_members
 from ._cdk_receiving import receive
 from ._cdk_spelling import has_spelling, is_url
-from ._fields import find_key, match_fields
+from ._fields import find_key, is_root_model, match_fields
 from ._properties import convert_to_json
 
 
@@ -79,7 +79,7 @@ def _stringify_keys(members: Mapping[Any, object]) -> dict[str, object]:
 def _unwrap(value: Any) -> Any:
     if isinstance(value, enum.Enum):
         return _unwrap(value.value)
-    return _unwrap(value.root) if getattr(type(value), "__pydantic_root_model__", False) else value
+    return _unwrap(value.root) if is_root_model(type(value)) else value
 
 
 def _find_class(instance: object) -> object:

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ._cdk_spelling import has_spelling, sort_elements, spell_scalar
-from ._fields import is_model, list_accepted_names, list_field_names
+from ._fields import is_model, is_root_model, list_accepted_names, list_field_names
 from ._properties import convert_to_json
 
 
@@ -23,7 +23,7 @@ class Converter:
         if isinstance(value, Mapping):
             members = {str(convert_to_json(key)): member for key, member in value.items()}
             return {key: self.convert(member, f"{path}.{key}") for key, member in members.items()}
-        if getattr(type(value), "__pydantic_root_model__", False):
+        if is_root_model(type(value)):
             return self.convert(value.root, path)
         if is_instance(value):
             return self._convert_instance(value, path)

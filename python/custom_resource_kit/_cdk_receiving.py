@@ -12,6 +12,7 @@ from typing import Any
 
 from ._cdk_tokens import contains_token, is_token
 from ._fields import (
+    copy_field_validators,
     find_annotation,
     is_model,
     is_qualifier,
@@ -70,21 +71,11 @@ def _receive_field(kind: Any, name: str, value: object, config: Any) -> object:
 
     # The field's validators get no token, and fail here if they need another field.
     validated = (
-        None if contains_token(value) else _parse_as_field(name, hint, value, config, _copy_validators(kind, name))
+        None
+        if contains_token(value)
+        else _parse_as_field(name, hint, value, config, copy_field_validators(kind, [name]))
     )
     return _receive_value(hint, value, config) if validated is None else validated
-
-
-def _copy_validators(model: Any, name: str) -> dict[str, Any]:
-    from pydantic import field_validator
-
-    copies = {}
-    for key, validator in model.__pydantic_decorators__.field_validators.items():
-        if {name, "*"} & set(validator.info.fields):
-            decorate: Any = field_validator(name, mode=validator.info.mode)
-            # The function is bound to its own model, and must stay so.
-            copies[key] = decorate(staticmethod(validator.func))
-    return copies
 
 
 def _receive_value(hint: Any, value: object, config: Any) -> object:

@@ -14,8 +14,12 @@ from typing import Any, NamedTuple
 
 
 def is_model(kind: object) -> bool:
-    """Whether a type is a model of pydantic 2, which is never imported here."""
+    """Whether a type is a model of pydantic 2, which the handler may lack."""
     return hasattr(kind, "model_validate")
+
+
+def is_root_model(kind: object) -> bool:
+    return getattr(kind, "__pydantic_root_model__", False)
 
 
 def list_field_names(kind: Any) -> list[str] | None:
@@ -39,6 +43,14 @@ def unwrap(kind: Any) -> Any:
     return unwrap(typing.get_args(kind)[0]) if origin is typing.Annotated or is_qualifier(origin) else kind
 
 
+def list_metadata(hint: Any) -> list[Any]:
+    """Returns the arguments of each `Annotated` that `unwrap` removes, the last one first."""
+    if typing.get_origin(hint) is typing.Annotated:
+        return [*reversed(hint.__metadata__), *list_metadata(typing.get_args(hint)[0])]
+    aliased = getattr(hint, "__supertype__", None) or getattr(hint, "__value__", None)
+    return [] if aliased is None else list_metadata(aliased)
+
+
 def is_qualifier(origin: object) -> bool:
     """The qualifiers come from typing_extensions in older versions of Python."""
     return getattr(origin, "_name", None) in ("Required", "NotRequired", "ReadOnly")
@@ -55,9 +67,14 @@ def find_key(given: Mapping[str, object], name: str, names: Collection[str] = ()
     return next((key for key in given if key not in names and key.replace("_", "").lower() == plain), None)
 
 
-def match_fields(kind: Any, given: Mapping[str, object]) -> dict[str, str | None]:
-    """Returns the key of each field's property, or None if the stack passes none."""
-    config = kind.model_config if is_model(kind) else None
+def match_fields(
+    kind: Any, given: Mapping[str, object], config: Mapping[str, object] | None = None
+) -> dict[str, str | None]:
+    """Returns the key of each field's property, or None if the stack passes none.
+
+    :param config: the settings of the enclosing model, inside which a dataclass or a TypedDict has aliases, too
+    """
+    config = kind.model_config if is_model(kind) else config
     return {name: match[1] if match else None for name, match in _match_names(kind, given, config).items()}
 
 
@@ -96,7 +113,7 @@ class Renamer:
             return dataclasses.replace(self, is_read_raw=True).rename(kind, value, path)
         kind = unwrap(kind)
         origin, arguments = typing.get_origin(kind), typing.get_args(kind)
-        if getattr(kind, "__pydantic_root_model__", False):
+        if is_root_model(kind):
             return self.rename(find_annotation(kind, "root"), value, path)
         if origin in (typing.Union, types.UnionType):
             return self._rename_union(arguments, value, path)
@@ -172,6 +189,19 @@ def _list_raw_validators(kind: Any, *groups: str) -> list[Any]:
     return [one for one in validators if one.mode != "after"]
 
 
+def copy_field_validators(kind: Any, names: Collection[str]) -> dict[str, Any]:
+    """Returns the validators of these fields, for another model that has them."""
+    from pydantic import field_validator
+
+    copies = {}
+    for key, validator in getattr(getattr(kind, "__pydantic_decorators__", None), "field_validators", {}).items():
+        if fields := [name for name in names if {name, "*"} & set(validator.info.fields)]:
+            decorate: Any = field_validator(*fields, mode=validator.info.mode)
+            # The function is bound to its own class, and must stay so.
+            copies[key] = decorate(staticmethod(validator.func))
+    return copies
+
+
 def _has_other_literal(kind: Any, given: dict[str, object]) -> bool:
     for name, key in match_fields(kind, given).items():
         hint = unwrap(find_annotation(kind, name))
@@ -217,7 +247,7 @@ def _find_alias(kind: Any, name: str) -> Any:
     if is_model(kind):
         return kind.model_fields[name].validation_alias
     # In a dataclass or a TypedDict, a `Field` is the default, or an argument of `Annotated`.
-    hint = _find_hint(kind, name)
+    hint = _read_type_hint(kind, name)
     candidates = [getattr(getattr(kind, "__dataclass_fields__", {}).get(name), "default", None)]
     for one in (hint, *typing.get_args(hint)[:1]):
         candidates += getattr(one, "__metadata__", ())
@@ -229,10 +259,28 @@ def find_annotation(kind: Any, name: str) -> Any:
     # With an `AliasPath`, the field's type is only that of a part of the property.
     if any(hasattr(one, "path") for one in getattr(alias, "choices", [alias])):
         return Any
-    return kind.model_fields[name].rebuild_annotation() if is_model(kind) else _find_hint(kind, name)
+    return kind.model_fields[name].rebuild_annotation() if is_model(kind) else _read_type_hint(kind, name)
 
 
-def _find_hint(kind: Any, name: str) -> Any:
+def find_hint(kind: Any, name: str) -> Any:
+    """Returns a field's type as pydantic applies it: with its discriminator, and without a TypedDict's qualifiers."""
+    if is_model(kind):
+        field = kind.model_fields[name]
+        hint = field.rebuild_annotation()
+    else:
+        field = getattr(getattr(kind, "__dataclass_fields__", {}).get(name), "default", None)
+        hint = _strip_qualifiers(_read_type_hint(kind, name))
+
+    if not (discriminator := getattr(field, "discriminator", None)):
+        return hint
+    return typing.Annotated[hint, type(field)(discriminator=discriminator)]
+
+
+def _strip_qualifiers(hint: Any) -> Any:
+    return _strip_qualifiers(typing.get_args(hint)[0]) if is_qualifier(typing.get_origin(hint)) else hint
+
+
+def _read_type_hint(kind: Any, name: str) -> Any:
     try:
         return typing.get_type_hints(kind, include_extras=True)[name]
     except NameError:

@@ -19,6 +19,7 @@ from typing import Any, Literal
 from ._event import Event
 from ._failure import RequestError
 from ._fields import match_fields
+from ._outdated import OutdatedParser
 from ._properties import Parser, convert_to_json
 from ._wire import (
     ID_SEPARATOR,
@@ -99,6 +100,10 @@ def compute_identity(event: Event, given: Mapping[str, object], kind: object, re
     values = {
         name: stringify_scalars(one if _is_json(one) else _find_given(given, name, kind)) for name, one in members
     }
+
+    # Only now, because other values would change whether an Update replaces a deployed thing.
+    if parser.issues:
+        properties = OutdatedParser().parse(kind, given)
     return Identity(event, replace_on, properties, parser.issues, parser.ignored, values)
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import dataclasses
 import enum
 import types
@@ -10,7 +9,7 @@ import typing
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ._fields import Renamer, is_model, list_field_names, match_fields, unwrap
+from ._fields import Renamer, is_model, is_root_model, list_field_names, match_fields, unwrap
 from ._wire import parse_scalar
 
 _KINDS = {str: "a string", bool: "a boolean", int: "a whole number", float: "a number", list: "a list", dict: "a dict"}
@@ -90,18 +89,31 @@ class Parser:
         except Exception as error:
             errors: Any = error.errors() if hasattr(error, "errors") else [{"loc": (), "msg": error}]
             self.issues += [f"{'.'.join(map(str, (path, *one['loc'])))}: {one['msg']}" for one in errors]
+        if is_root_model(kind):
+            return kind.model_construct(self._parse_rejected_field(kind, "root", value))
+
         model = kind.model_construct(**value)
         for name in kind.model_fields:
             vars(model).setdefault(name, None)
         # The valid fields are still converted, or a Delete would get "false" for False, and a dict for a model.
         given_model = model.model_copy()
         for name in given_model.model_fields_set:
-            # On a copy, because each assignment also runs the validators of the whole model.
-            trial = given_model.model_copy()
-            with contextlib.suppress(Exception):
-                kind.__pydantic_validator__.validate_assignment(trial, name, getattr(trial, name))
-            vars(model)[name] = getattr(trial, name)
+            vars(model)[name] = self._parse_field(given_model, name)
         return model
+
+    def _parse_field(self, given_model: Any, name: str) -> object:
+        kind, given = type(given_model), getattr(given_model, name)
+        # On a copy, because each assignment also runs the validators of the whole model.
+        trial = given_model.model_copy()
+        try:
+            kind.__pydantic_validator__.validate_assignment(trial, name, given)
+        except Exception:
+            if getattr(trial, name) is given and name in kind.model_fields:
+                return self._parse_rejected_field(kind, name, given)
+        return getattr(trial, name)
+
+    def _parse_rejected_field(self, model: Any, name: str, value: object) -> object:
+        return value
 
     def _parse_record(self, kind: Any, value: dict[str, object], path: str) -> object:
         """Parses a dataclass or a TypedDict."""

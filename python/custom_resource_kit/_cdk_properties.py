@@ -12,6 +12,7 @@ from aws_cdk import Aws
 from ._cdk_arrival import Arrival, list_arrivals
 from ._cdk_conversion import Converter, list_members, list_property_names
 from ._cdk_defaults import may_differ_in_each_run
+from ._cdk_secrets import list_plain_secrets
 from ._cdk_spelling import hides_token
 from ._cdk_tokens import contains_token, is_jsii_object, is_token
 from ._fields import Renamer, is_model, match_fields
@@ -33,6 +34,8 @@ class Prepared(NamedTuple):
     """What the handler would reject, or silently ignore or change."""
     other_classes: Sequence[Arrival] = ()
     """The instances that would reach the handler as another class."""
+    plain_secrets: Sequence[str] = ()
+    """The paths of the values that the template shows, although their fields are secrets."""
 
 
 def prepare_properties(kind: type, given: Mapping[str, object], tags_property: str | None) -> Prepared:
@@ -55,7 +58,8 @@ def prepare_properties(kind: type, given: Mapping[str, object], tags_property: s
         for one in arrivals
         if one.is_unequal_value
     ]
-    return Prepared(properties, issues, [one for one in arrivals if one.is_other_class])
+    other_classes = [one for one in arrivals if one.is_other_class]
+    return Prepared(properties, issues, other_classes, list_plain_secrets(kind, properties))
 
 
 class _CheckingConverter(Converter):

@@ -235,7 +235,7 @@ def _match_names(
 
 
 def list_accepted_names(kind: Any, name: str, config: Mapping[str, object] | None) -> list[str]:
-    if config is None or (alias := _find_alias(kind, name)) is None:
+    if config is None or (alias := find_alias(kind, name)) is None:
         return [name]
     # An `AliasChoices` lists strings and `AliasPath`s, each of which begins with the name of a property.
     aliases = [one if isinstance(one, str) else one.path[0] for one in getattr(alias, "choices", [alias])]
@@ -243,7 +243,7 @@ def list_accepted_names(kind: Any, name: str, config: Mapping[str, object] | Non
     return [*aliases, name] if by_name else aliases
 
 
-def _find_alias(kind: Any, name: str) -> Any:
+def find_alias(kind: Any, name: str) -> Any:
     if is_model(kind):
         return kind.model_fields[name].validation_alias
     # In a dataclass or a TypedDict, a `Field` is the default, or an argument of `Annotated`.
@@ -255,7 +255,7 @@ def _find_alias(kind: Any, name: str) -> Any:
 
 
 def find_annotation(kind: Any, name: str) -> Any:
-    alias = _find_alias(kind, name)
+    alias = find_alias(kind, name)
     # With an `AliasPath`, the field's type is only that of a part of the property.
     if any(hasattr(one, "path") for one in getattr(alias, "choices", [alias])):
         return Any

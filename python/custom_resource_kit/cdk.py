@@ -65,7 +65,7 @@ class Resource(TypedCustomResource, Generic[P, Outputs]):
         if positional or not isinstance(removal_policy, (RemovalPolicy, types.NoneType)):
             raise TypeError(f"{path}: Pass each property by name, and a RemovalPolicy as removal_policy.")
 
-        properties, issues, other_classes = prepare_properties(kind, given, tags_property)
+        properties, issues, other_classes, plain_secrets = prepare_properties(kind, given, tags_property)
         if issues:
             raise TypeError(
                 f"{path}: The properties of {resource_type} are invalid: {'; '.join(issues)}. "
@@ -85,6 +85,7 @@ class Resource(TypedCustomResource, Generic[P, Outputs]):
         )
         self.outputs = typing.cast("Outputs", OutputTokens(self, outputs))
         _warn_of_other_classes(self, other_classes)
+        _warn_of_plain_secrets(self, plain_secrets)
 
 
 def _warn_of_other_classes(resource: Construct, arrivals: Sequence[Arrival]) -> None:
@@ -102,6 +103,17 @@ def _warn_of_other_classes(resource: Construct, arrivals: Sequence[Arrival]) -> 
             "the new field can replace a deployed thing, so first deploy the resource with "
             "removal_policy=RemovalPolicy.RETAIN, and later delete the old thing yourself. If the handler does not "
             "need the class, acknowledge this warning.",
+        )
+
+
+def _warn_of_plain_secrets(resource: Construct, paths: Sequence[str]) -> None:
+    """src/private/warnings.ts lists its ID."""
+    for path in paths:
+        Annotations.of(resource).add_warning_v2(
+            "cdk-custom-resource-kit:secretInTemplate",
+            f"{path} is declared as a secret, but the template shows the value that you pass. Declare a str, pass the "
+            "ARN of a secret instead, and read it in the handler. If the value has been deployed, rotate it. Under "
+            "replace_on, this change replaces the thing. If the value is no secret, acknowledge this warning.",
         )
 
 

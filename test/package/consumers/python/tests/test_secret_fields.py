@@ -1,0 +1,131 @@
+"""The warning for a plain value in a field that pydantic treats as a secret."""
+
+import dataclasses
+import json
+from typing import Annotated, Literal
+
+import boto3
+import pytest
+from aws_cdk import Annotations as Acknowledgements
+from aws_cdk import Fn, NestedStack, Token, aws_secretsmanager
+from aws_cdk.assertions import Annotations, Match, Template
+from defined import add, read_properties, receive
+from moto import mock_aws
+from pydantic import AliasPath, BaseModel, Field, RootModel, Secret, SecretBytes, SecretStr, create_model
+from typing_extensions import NotRequired, TypeAliasType, TypedDict
+
+PLAIN = "hunter2"
+TOKEN = Fn.import_value("Password")
+
+
+def a_model(hint):
+    return create_model("Properties", value=(hint, ...))
+
+
+def list_warnings(stack):
+    found = Annotations.from_stack(stack).find_warning("*", Match.string_like_regexp("secretInTemplate"))
+    return [one.entry.data for one in found]
+
+
+class Login(BaseModel):
+    kind: Literal["login"] = "login"
+    user: str = "ann"
+    api_key: SecretStr
+
+
+class Reference(BaseModel):
+    kind: Literal["reference"]
+    api_key: str
+
+
+class Aliased(BaseModel):
+    first: SecretStr = Field(alias="one")
+    second: SecretStr = Field(validation_alias=AliasPath("more", "keys", 1))
+
+
+@dataclasses.dataclass
+class LoginClass:
+    password: SecretStr
+    pin: Annotated[SecretStr | None, Field(alias="code")] = None
+
+
+class LoginDict(TypedDict):
+    password: NotRequired[SecretStr]
+
+
+class Pin(Secret[int]): ...
+
+
+@pytest.mark.parametrize(
+    ("hint", "value", "paths"),
+    [
+        (SecretBytes, PLAIN, [""]),
+        (Secret[str], PLAIN, [""]),
+        (Secret[list[str]] | None, [PLAIN], [""]),
+        (Pin, 1234, [""]),
+        (TypeAliasType("Key", Annotated[SecretStr | None, "note"]), PLAIN, [""]),
+        (SecretStr | SecretBytes | Login, PLAIN, [""]),
+        (SecretStr, f"postgres://ann:{PLAIN}@{TOKEN}", [""]),
+        (list[SecretStr], [TOKEN, PLAIN], ["[1]"]),
+        (list[SecretStr], [f"{PLAIN}{TOKEN}"], ["[0]"]),
+        (tuple[str, SecretStr], ("ann", PLAIN), ["[1]"]),
+        (dict[SecretStr, SecretStr], {PLAIN: PLAIN}, [""]),
+        (dict[str, list[Login]] | None, {"a": [{"user": TOKEN, "ApiKey": PLAIN}]}, [".a[0].ApiKey"]),
+        (RootModel[list[SecretStr]], [PLAIN], ["[0]"]),
+        (Reference | Login, {"kind": "login", "api_key": PLAIN}, [".api_key"]),
+        (Reference | Login, {"kind": TOKEN, "api_key": PLAIN}, [".api_key"]),
+        (Aliased, {"one": PLAIN, "more": {"keys": ["a", PLAIN]}}, [".one", ".more.keys.1"]),
+        (LoginClass, LoginClass(PLAIN), [".password"]),
+        (LoginClass, {"password": TOKEN, "code": PLAIN}, [".code"]),
+        (LoginDict, {"password": PLAIN}, [".password"]),
+        (Reference | Login, {"kind": "reference", "api_key": "arn"}, []),
+        (SecretStr | Reference, {"kind": "reference", "api_key": "arn"}, []),
+        (SecretStr | Literal["generate"], "generate", []),
+        (SecretStr | bool, False, []),
+        (SecretStr, "", []),
+        (SecretStr, TOKEN, []),
+        (SecretStr, Token.as_any(TOKEN), []),
+        (SecretStr, {"Ref": "AWS::StackName"}, []),
+        (SecretStr, f"{{{{resolve:ssm:/{TOKEN}/key}}}}", []),
+        (list[SecretStr], Fn.split(",", TOKEN), []),
+        (Secret[int], Token.as_number(TOKEN), []),
+    ],
+)
+def test_a_plain_value_for_a_secret_is_reported_at_any_depth_and_not_shown(stack, hint, value, paths):
+    add(stack, a_model(hint), value=value)
+
+    warnings = list_warnings(stack)
+    assert [one.split()[0] for one in warnings] == [f"properties.value{path}" for path in paths]
+    assert PLAIN not in str(warnings)
+
+
+def test_the_warning_changes_no_property_and_can_be_acknowledged(stack):
+    nested = NestedStack(stack, "Nested")
+    add(nested, a_model(SecretStr), value=PLAIN)
+    resource = add(stack, dataclasses.make_dataclass("Properties", [("login", Login)]), login={"api_key": PLAIN})
+
+    Acknowledgements.of(resource).acknowledge_warning("cdk-custom-resource-kit:secretInTemplate")
+
+    assert read_properties(stack) == {"login": {"api_key": PLAIN}}
+    assert list_warnings(stack) == [
+        "properties.value is declared as a secret, but the template shows the value that you pass. Declare a str, pass "
+        "the ARN of a secret instead, and read it in the handler. If the value has been deployed, rotate it. Under "
+        "replace_on, this change replaces the thing. If the value is no secret, acknowledge this warning. "
+        "[ack: cdk-custom-resource-kit:secretInTemplate]"
+    ]
+
+
+def test_with_the_advised_arn_the_handler_reads_the_secret_and_the_template_lacks_it(stack, monkeypatch):
+    monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
+    with mock_aws():
+        client = boto3.Session("test", "test", region_name="us-east-1").client("secretsmanager")
+        arn = client.create_secret(Name="login", SecretString=PLAIN)["ARN"]
+        secret = aws_secretsmanager.Secret.from_secret_complete_arn(stack, "Secret", arn)
+
+        add(stack, a_model(str), value=secret.secret_arn)
+
+        received = receive(a_model(str), read_properties(stack))
+        assert client.get_secret_value(SecretId=received.value)["SecretString"] == PLAIN
+
+    assert list_warnings(stack) == []
+    assert PLAIN not in json.dumps(Template.from_stack(stack).to_json())

@@ -8,10 +8,26 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import boto3
+import pydantic
 import pytest
 from moto.server import ThreadedMotoServer
 
 COMMAND = Path(sys.executable).with_name("cdk-custom-resource-kit")
+
+QUICK_OBSERVER = """
+import json, os, sys
+from http.client import HTTPConnection
+
+server = HTTPConnection(sys.argv[1].removeprefix("http://"))
+headers = {
+    "Authorization": "AWS4-HMAC-SHA256 Credential=test/20270101/us-east-1/ssm/aws4_request",
+    "Content-Type": "application/x-amz-json-1.1",
+    "X-Amz-Target": "AmazonSSM.GetParameter",
+}
+server.request("POST", "/", json.dumps({"Name": "/shop/" + os.environ["PHYSICAL_ID"], "WithDecryption": True}), headers)
+print(json.load(server.getresponse())["Parameter"]["Value"])
+"""
+"""Does what the page's observe.py does, without importing boto3."""
 
 
 @pytest.fixture
@@ -42,12 +58,12 @@ def test_the_first_resource_is_deployed_replaced_checked_and_tested_as_printed(t
         return {parameter["Name"]: len(parameter["Value"]) for parameter in found}
 
     def run_printed(program: str, *options: object) -> str:
-        [arguments] = re.findall(rf"^{program} (.*)$", page, re.MULTILINE)
+        [arguments] = re.findall(rf"^{program}( .*|)$", page, re.MULTILINE)
         return run(COMMAND.with_name(program), *arguments.split(), *options)
 
     page = Path("getting-started-python.md").read_text()
     run("sh", "-ec", re.findall(r"^mkdir .*\ntouch .*$", page, re.MULTILINE)[0])
-    for name, code in re.findall(r"```py\n# (\S+)\n(.*?)```", page, re.DOTALL):
+    for name, code in re.findall(r"```(?:py|ini)\n# (\S+)\n(.*?)```", page, re.DOTALL):
         (tmp_path / name).write_text(code.replace("http://127.0.0.1:4566", endpoint))
 
     assert "no issues found in 5 source files" in run_printed("mypy", "--config-file", Path("pyproject.toml").resolve())
@@ -61,7 +77,17 @@ def test_the_first_resource_is_deployed_replaced_checked_and_tested_as_printed(t
 
     run(COMMAND, "destroy", "cdk.out", "--state", "local.json")
     [example] = re.findall(r"--example '(.*?)'", page)
-    assert "breaks no rule" in run(COMMAND, "check", "cdk.out", "--example", example, "--endpoint", endpoint)
+    (tmp_path / "quick.py").write_text(QUICK_OBSERVER)
+    observe = f"{sys.executable} -S quick.py {endpoint}"
+    report = run(COMMAND, "check", "cdk.out", "--example", example, "--endpoint", endpoint, "--observe", observe)
+    [printed] = re.findall(r"```text\n(.*?)```", page, re.DOTALL)
+    assert report.partition("\n\n")[2] == printed
+    assert measure_passwords() == {}
+
+    # One of pydantic's requirements has a file that pytest takes for a test.
+    (tmp_path / "password/requirements.txt").write_text(f"pydantic=={pydantic.VERSION}\n")
+    run(sys.executable, "app.py")
+    assert list(tmp_path.glob("cdk.out/asset.*/annotated_types/test_cases.py"))
     assert "1 passed" in run_printed("pytest")
     assert measure_passwords() == {}
 

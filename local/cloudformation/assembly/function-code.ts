@@ -16,7 +16,7 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
-import { hasManifest, listPublishedFiles, PublishedFile } from './cloud-assembly';
+import { hasManifest, listPublishedFiles } from './cloud-assembly';
 import { isObject, Value } from '../template/value';
 
 export class FunctionCode {
@@ -41,22 +41,18 @@ export class FunctionCode {
    * @returns the folder with a layer's content, or undefined if that is not an asset, or was not bundled
    */
   findLayer(objectKey: string, directory: string, prefix: string): string | undefined {
-    const asset = this.isUnbuilt(objectKey, directory) ? undefined : this.findFile(objectKey, directory);
+    const asset = this.findFile(objectKey, directory);
     return asset === undefined ? undefined : this.unpack(asset, prefix);
   }
 
-  /** Whether the asset is a source folder, which the CDK has not bundled, or may be the copy of one. */
+  /** Whether the function can only run from a source folder, which the CDK has not bundled. */
   isUnbuilt(objectKey: string, directory: string): boolean {
-    const files = listAssets(directory);
-    const published = files.find((file) => file.objectKey === objectKey);
-    // Only the copy of an earlier version is left, and that was probably synthesized like the current one.
-    return published === undefined ? files.some(isSourceFolder) : isSourceFolder(published);
+    return this.findFile(objectKey, directory) === undefined;
   }
 
   /** Finds a file asset in the assembly, or else its copy beside the state file. */
   findFile(objectKey: string, directory: string): string | undefined {
-    const source = listAssets(directory).find((file) => file.objectKey === objectKey && isSourceFolder(file));
-    return source?.path ?? findAsset(objectKey, this.kept === undefined ? [directory] : [directory, this.kept]);
+    return findAsset(objectKey, this.listFolders(directory));
   }
 
   /** Removes the temporary folders of inline code and of unpacked archives. */
@@ -79,7 +75,7 @@ export class FunctionCode {
   }
 
   private resolveAsset(objectKey: string, directory: string): string {
-    const asset = this.findFile(objectKey, directory);
+    const asset = this.findFile(objectKey, directory) ?? findSourceFolder(objectKey, this.listFolders(directory));
     if (asset === undefined) {
       const missing = `Code: No asset manifest in "${directory}" has a file asset with the object key "${objectKey}".`;
       const fix = this.kept
@@ -104,6 +100,10 @@ export class FunctionCode {
     }
   }
 
+  private listFolders(directory: string): readonly string[] {
+    return this.kept === undefined ? [directory] : [directory, this.kept];
+  }
+
   private createFolder(): string {
     const folder = mkdtempSync(join(tmpdir(), 'function-code-'));
     this.folders.push(folder);
@@ -118,28 +118,42 @@ export class FunctionCode {
  * published as `<hash>.zip` is stored as `asset.<hash>`.
  *
  * @param folders the assembly's folder, followed by other folders to search
- * @returns undefined also for a source folder around one of those. That is a whole project, which cannot be kept
+ * @returns undefined also if there is only a source folder
  */
 export function findAsset(objectKey: string, folders: readonly string[]): string | undefined {
   const [directory = '.'] = folders;
-  const published = listAssets(directory).find((file) => file.objectKey === objectKey);
-  if (published !== undefined) {
-    const path = resolve(directory, published.path);
-    const isProject = isSourceFolder(published) && folders.some((folder) => resolve(folder).startsWith(path + sep));
-    return isProject ? undefined : path;
-  }
+  const published = findPublishedPath(objectKey, directory);
+  if (published !== undefined && !isSourceFolder(published)) return resolve(directory, published);
 
   const name = `asset.${basename(objectKey, '.zip')}`;
   const candidates = folders.flatMap((folder) => [join(folder, name), join(folder, `${name}.zip`)]);
   return candidates.find((path) => existsSync(path));
 }
 
-function listAssets(directory: string): readonly PublishedFile[] {
-  return hasManifest(directory) ? listPublishedFiles(directory) : [];
+/**
+ * Finds the folder of an asset that the CDK has not bundled, in the manifest or else in a note beside the state file.
+ *
+ * @param folders the assembly's folder, followed by other folders to search
+ */
+export function findSourceFolder(objectKey: string, folders: readonly string[]): string | undefined {
+  const [directory = '.'] = folders;
+  const notes = folders.map((folder) => join(folder, nameSourceNote(objectKey))).filter((note) => existsSync(note));
+  const paths = [findPublishedPath(objectKey, directory), ...notes.map((note) => readFileSync(note, 'utf8'))];
+  return paths.find((path) => path !== undefined && isSourceFolder(path));
+}
+
+/** A source folder may be a whole project, with secrets. So a file with its path is kept instead of a copy. */
+export function nameSourceNote(objectKey: string): string {
+  return `asset.${basename(objectKey, '.zip')}.source`;
+}
+
+function findPublishedPath(objectKey: string, directory: string): string | undefined {
+  const files = hasManifest(directory) ? listPublishedFiles(directory) : [];
+  return files.find((file) => file.objectKey === objectKey)?.path;
 }
 
 /** The CDK names an asset by its absolute path if it has skipped the bundling, or with `--no-staging`. */
-function isSourceFolder({ path }: PublishedFile): boolean {
+function isSourceFolder(path: string): boolean {
   return isAbsolute(path) && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 

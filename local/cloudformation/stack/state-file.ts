@@ -21,7 +21,7 @@ import { isStateVersion2, readStateVersion2 } from './compat/state-version-2';
 import { StackState } from './stack-state';
 import { isRecord, toRecord, tryParseJson, getErrorMessage } from '../../shared/json';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
-import { findAsset } from '../assembly/function-code';
+import { findAsset, findSourceFolder, nameSourceNote } from '../assembly/function-code';
 import { StackStatus } from '../events/stack-event';
 import { toMembers } from '../template/value';
 
@@ -117,20 +117,37 @@ function keepCode(stacks: readonly StackState[], folder: string): ReadonlySet<st
     const archive = ARCHIVE_PROPERTIES.get(type);
     const key = archive ? toMembers(properties[archive]).S3Key : toMembers(properties.DefinitionS3Location).Key;
     if (typeof key !== 'string') continue;
+
     const asset = findAsset(key, [directory, folder]);
-    if (asset === undefined) continue;
-
-    const name = `asset.${basename(key, '.zip')}${archive && !statSync(asset).isDirectory() ? '.zip' : ''}`;
-    kept.add(name);
-    if (existsSync(join(folder, name))) continue;
-
-    mkdirSync(folder, { recursive: true });
-    // Without a filter, Node.js 22 crashes on Windows if a path has a non-ASCII character.
-    const options = { recursive: true, mode: constants.COPYFILE_FICLONE, filter: () => true };
-    replace(join(folder, name), (draft) => cpSync(asset, draft, options));
+    const name =
+      asset === undefined ? noteSourceFolder(key, directory, folder) : copyAsset(asset, key, archive, folder);
+    if (name !== undefined) kept.add(name);
   }
 
   return kept;
+}
+
+/** @returns the name of the copy */
+function copyAsset(asset: string, key: string, archive: string | undefined, folder: string): string {
+  const name = `asset.${basename(key, '.zip')}${archive && !statSync(asset).isDirectory() ? '.zip' : ''}`;
+  if (existsSync(join(folder, name))) return name;
+
+  mkdirSync(folder, { recursive: true });
+  // Without a filter, Node.js 22 crashes on Windows if a path has a non-ASCII character.
+  const options = { recursive: true, mode: constants.COPYFILE_FICLONE, filter: () => true };
+  replace(join(folder, name), (draft) => cpSync(asset, draft, options));
+  return name;
+}
+
+/** @returns the name of the note, or undefined if the asset has no source folder */
+function noteSourceFolder(key: string, directory: string, folder: string): string | undefined {
+  const source = findSourceFolder(key, [directory, folder]);
+  if (source === undefined) return undefined;
+
+  const name = nameSourceNote(key);
+  mkdirSync(folder, { recursive: true });
+  replace(join(folder, name), (draft) => writeFileSync(draft, source));
+  return name;
 }
 
 function replace(target: string, write: (draft: string) => void): void {

@@ -1,6 +1,6 @@
 /** Apps that were synthesized without bundling, as by `cdk ls`. */
 import { execSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { App, CfnResource, CustomResource, DockerImage, Duration, NestedStack, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
@@ -59,7 +59,32 @@ test('a source folder runs through a deployment, a rollback and destroy', async 
   const destroyed = await runCli(['destroy', assembly, ...state]);
 
   expect([created.code, destroyed.code]).toEqual([0, 0]);
+  expect(created.stdout.match(/function" is running without a build/g)).toHaveLength(1);
   expect(rolledBack.stdout).toContain('Shop: UPDATE_ROLLBACK_COMPLETE');
+}, 60_000);
+
+test('a source folder is not copied beside the state file, and still runs after the assembly has changed', async () => {
+  const project = writeProject({ ...INSTALLED, 'function/.env': 'PASSWORD=secret' });
+  const state = ['--state', join(project, 'local.json')];
+  await runCli(['deploy', synthesize(project), ...state]);
+  const kept = readdirSync(join(project, 'local.json.code'), { recursive: true });
+
+  const destroyed = await runCli(['destroy', synthesize(project, { code: lambda.Code.fromInline('//') }), ...state]);
+
+  expect(kept).toEqual([expect.stringMatching(/^asset\.\w+\.source$/)]);
+  expect(destroyed.code).toBe(0);
+}, 60_000);
+
+test('a function and a layer that were deployed bundled keep their code after a synthesis without bundling', async () => {
+  const project = writeProject({ 'function/index.js': HANDLER, 'layer/nodejs/node_modules/greeter/index.js': '' });
+  const state = ['--state', join(project, 'local.json')];
+  const toCode = (folder: string, options = {}) => lambda.Code.fromAsset(join(project, folder), options);
+  await runCli(['deploy', synthesize(project, { code: toCode('function'), layer: toCode('layer') }), ...state]);
+  rmSync(join(project, 'cdk.out'), { recursive: true });
+
+  const destroyed = await runCli(['destroy', synthesize(project, { layer: toCode('layer', BUNDLING) }), ...state]);
+
+  expect(destroyed).toMatchObject({ code: 0, stdout: expect.not.stringContaining('without a build') });
 }, 60_000);
 
 test('a source folder may be the whole project, with the assembly and the state file', async () => {

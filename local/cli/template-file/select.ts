@@ -183,7 +183,10 @@ function expectLocalProvider(file: LocatedFile, resources: Resources, logicalId:
   if (id === undefined || (!isDecided && functions.some(mayBeLocal))) return;
 
   const handler = findHandlerArguments(file.template, file.path, id);
-  const folder = handler === undefined ? 'no local folder has the file of its Handler' : 'its folder needs a build';
+  const folder =
+    handler === undefined
+      ? 'no local folder has the file of its Handler in Python or JavaScript'
+      : 'it is in TypeScript, has a BuildMethod, or has no Runtime';
   const { Variables } = toMembers(toMembers(resources.get(id)?.Properties).Environment);
   const variables = Object.keys(toMembers(Variables)).map((name) => `--env ${name}=VALUE`);
 

@@ -34,7 +34,7 @@ export function findBuildObstacle(
   const what = name === undefined ? 'its code' : `"${name}"`;
   const problem = `The handler cannot load ${what} on this machine, where its folder runs without a build.`;
   const install = describeInstallation(handler);
-  const fix = name === undefined ? `If the code needs a build, run that first. ${install}` : install;
+  const fix = name === undefined ? `Correct the import, or if the code needs a build, run that first. ${install}` : install;
   return { steps: [step], problem, fix };
 }
 
@@ -45,8 +45,8 @@ function describeInstallation({ codePath, runtime }: FunctionDefinition): string
     ? `In a virtual environment, run: pip install -r ${formatPath(manifest)}`
     : `Run: npm install --prefix ${formatPath(codePath)}`;
 
-  const list = existsSync(manifest) ? 'Its packages must be in' : 'List its packages in a new';
-  return `${list} ${formatPath(manifest)}, and be installed. ${command}`;
+  const place = existsSync(manifest) ? formatPath(manifest) : `a new ${formatPath(manifest)}`;
+  return `List any package that it needs in ${place}, and install it. ${command}`;
 }
 
 function formatPath(path: string): string {

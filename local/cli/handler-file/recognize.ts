@@ -103,7 +103,7 @@ function chooseDefaultType(files: readonly Source[], file: string): string {
   const types = listComparedTypes(files);
   if (types.length === 0) return 'Custom::Resource';
   throw new UsageError(
-    `${file} compares the request's ResourceType with [${types.join(', ')}], so it may do nothing for another type. ` +
+    `${file} reads the request's ResourceType and names [${types.join(', ')}], so it may do nothing for another type. ` +
       'Pass --resource-type with the type that your template uses.',
     'check',
   );

@@ -34,7 +34,8 @@ export function findBuildObstacle(
   const what = name === undefined ? 'its code' : `"${name}"`;
   const problem = `The handler cannot load ${what} on this machine, where its folder runs without a build.`;
   const install = describeInstallation(handler);
-  const fix = name === undefined ? `Correct the import, or if the code needs a build, run that first. ${install}` : install;
+  const fix =
+    name === undefined ? `Correct the import, or if the code needs a build, run that first. ${install}` : install;
   return { steps: [step], problem, fix };
 }
 

@@ -62,7 +62,7 @@ test.each<[Record<string, string>, string[], RegExp]>([
       'kinds.py': 'NOTE = "Custom::Note"',
     },
     [],
-    /a\.py compares the request's ResourceType with \[Custom::Memo, Custom::Note\].* Pass --resource-type/,
+    /a\.py reads the request's ResourceType and names \[Custom::Memo, Custom::Note\].* Pass --resource-type/,
   ],
   [{ 'a.go': '' }, [], /Cannot check a file of type \.go/],
   [UNCLEAR, ['--style', 'cdk'], /--style must be one of/],

@@ -225,7 +225,11 @@ test.each<[string, object]>([
 });
 
 test.each<[string, object, RegExp]>([
-  ['Python with a BuildMethod', { ...aSamFunction(), ...BUILT }, /has a BuildMethod.*global.index\.py" --handler handler/],
+  [
+    'Python with a BuildMethod',
+    { ...aSamFunction(), ...BUILT },
+    /has a BuildMethod.*global.index\.py" --handler handler/,
+  ],
   ['Node.js with a BuildMethod', { ...aSamFunction(NODE), ...BUILT }, /global.index\.js"/],
   ['TypeScript', aSamFunction({ ...NODE, Handler: 'typed.run' }), /global.typed\.ts" --handler run/],
   ['variables', { ...aSamFunction({ Environment: { Variables: { A: 'b' } } }), ...BUILT }, /\n.*--env A=VALUE/],

@@ -1,7 +1,9 @@
-/** Checks a SAM template whose function names a folder of Python. */
+/** Runs a folder of Python that no build has completed: that of a SAM template, or of an app without Docker. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
+import { App, CustomResource, DockerImage, Duration, Stack } from 'aws-cdk-lib';
+import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { buildWheel, PYTHON } from './support';
 import { skipAllBut } from '../../local/check/support/run';
 import { writeFiles } from '../../local/cli/handler-file/write-files';
@@ -55,3 +57,34 @@ test('a missing package is an obstacle, and its remedy leads to a verdict', () =
   expect(check('--logs')).toMatchObject({ status: 0, stdout: expect.not.stringContaining('ProviderHandler') });
   expect(readdirSync(join(cwd, 'my code/seed'))).toEqual(['app.py']);
 }, 60_000);
+
+// Without bundling, `PythonFunction` passes its folder as an ordinary asset.
+test.each([
+  ['an asset whose bundling was skipped', { bundling: { image: DockerImage.fromRegistry('unused') } }],
+  ['the asset of a PythonFunction', {}],
+])(
+  "%s deploys with the guide's commands",
+  (_, options) => {
+    const files = { 'cdk.json': '{}', 'function/app.py': HANDLER, 'function/requirements.txt': 'shared' };
+    const cwd = dirname(writeFiles(files));
+    buildWheel(cwd);
+    const app = new App({ outdir: join(cwd, 'cdk.out'), postCliContext: { 'aws:cdk:bundling-stacks': [] } });
+    const stack = new Stack(app, 'Shop');
+    const { functionArn } = new lambda.Function(stack, 'Function', {
+      code: lambda.Code.fromAsset(join(cwd, 'function'), options),
+      handler: 'app.run',
+      runtime: lambda.Runtime.PYTHON_3_13,
+      timeout: Duration.seconds(30),
+    });
+    new CustomResource(stack, 'Seed', { serviceToken: functionArn });
+    app.synth();
+
+    const guide = readFileSync(join(__dirname, '../../../docs/test/local-deployments.md'), 'utf8');
+    const [, install, deploy] = /^npx cdk ls\npip (.*)\nnpx cdk-custom-resource-kit (.*)$/m.exec(guide) ?? [];
+    const script = `"$1" -m pip ${install} --no-index --find-links . && "$2" "$3" ${deploy}`;
+    const output = execFileSync('sh', ['-c', script, 'sh', PYTHON, process.execPath, CLI], { cwd, encoding: 'utf8' });
+
+    expect(output).toContain('Shop: CREATE_COMPLETE');
+  },
+  60_000,
+);

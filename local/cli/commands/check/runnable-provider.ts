@@ -18,6 +18,7 @@ import { UsageError } from '../../usage-error';
 import { distributeParameters } from '../stack-parameters';
 
 const CHECK_ITS_FILE = 'If the handler is in Python, JavaScript or TypeScript, pass its file instead.';
+const NO_QUEUES = 'One behind a queue does not count, because no event source mapping runs locally.';
 const CHECK_ITS_SOURCE = "Check the app or template that defines the provider, or pass the handler's file.";
 
 /** The checked resource's `ServiceToken`, and the local topics that it may name. */
@@ -68,7 +69,8 @@ function findObstacle({ token, topics }: Target, lambda: LambdaHost, hasEmulator
   if (service === undefined) return undefined;
 
   const receivers = service === 'sns' ? topics.listSubscribers(token) : [token];
-  if (receivers.length === 0) return `No local function subscribes to the topic ${token}. ${CHECK_ITS_SOURCE}`;
+  if (receivers.length === 0)
+    return `No local function subscribes to the topic ${token}. ${NO_QUEUES} ${CHECK_ITS_SOURCE}`;
 
   for (const arn of receivers) {
     const handlers = listHandlers(arn, lambda);

@@ -221,7 +221,7 @@ describe("a handler that loads a module of the project's own layer", () => {
 
 test.each([
   ['arn:aws:lambda:us-east-1:123456789012:function:elsewhere', /is in none of the deployed stacks/],
-  ['arn:aws:sns:us-east-1:123456789012:elsewhere', /No local function subscribes/],
+  ['arn:aws:sns:us-east-1:123456789012:elsewhere', /No local function subscribes.*event source mapping/],
 ])('the provider %s of another app is a usage error', async (token, cause) => {
   expect(await checkThing({ Thing: aResource(token) })).toEqual(usageError(cause));
 });

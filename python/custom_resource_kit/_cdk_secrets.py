@@ -41,7 +41,8 @@ def _search(hint: Any, value: object, path: str, config: Config) -> Iterator[str
 
 
 def _is_secret(kind: Any) -> bool:
-    return hasattr(typing.get_origin(kind) or kind, "get_secret_value")
+    """A user's own class may have such a method, too, which reads a secret by its ARN."""
+    return hasattr(typing.get_origin(kind) or kind, "get_secret_value") and list_field_names(kind) is None
 
 
 def _takes(secret: Any, value: object) -> bool:

@@ -56,6 +56,13 @@ class LoginDict(TypedDict):
 class Pin(Secret[int]): ...
 
 
+@dataclasses.dataclass
+class SecretReference:
+    arn: str
+
+    def get_secret_value(self): ...
+
+
 @pytest.mark.parametrize(
     ("hint", "value", "paths"),
     [
@@ -82,6 +89,7 @@ class Pin(Secret[int]): ...
         (SecretStr | Reference, {"kind": "reference", "api_key": "arn"}, []),
         (SecretStr | Literal["generate"], "generate", []),
         (SecretStr | bool, False, []),
+        (SecretReference, SecretReference("arn"), []),
         (SecretStr, "", []),
         (SecretStr, TOKEN, []),
         (SecretStr, Token.as_any(TOKEN), []),

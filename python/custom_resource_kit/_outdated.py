@@ -116,13 +116,14 @@ def _parse_elements(kind: Any, value: list[object], config: Any) -> object:
 
 
 def _parse_model(kind: Any, value: dict[str, object]) -> object:
-    with contextlib.suppress(Exception):
-        return OutdatedParser().parse(kind, value)
-
-    # `model_post_init` has raised an error, as for a field that is None.
+    """`model_construct` would run `model_post_init` before the values are converted."""
     fields = {name: (one.annotation, one) for name, one in kind.model_fields.items()}
     model = kind.__new__(kind)
     model.__setstate__(_parse_fields(kind, fields, value, kind.model_config).__getstate__())
+
+    # This also sets the private attributes. It may fail for a field that is None.
+    with contextlib.suppress(Exception):
+        model.model_post_init(None)
     return model
 
 

@@ -79,11 +79,8 @@ def _list_tag_keys(kinds: list[Any], value: dict[str, object], discriminator: ob
         return {key for one in matches if (key := one.get(discriminator))}
 
     literals = [_read_literals(kind, value, config) for kind in kinds]
-    if len(literals) == 1:
-        # The class may be what remains of a union.
-        return {key for key, allowed in literals[0].items() if len(allowed) == 1}
-
-    keys = {key for one in literals for key in one}
+    # A `Literal` with several values in each class is a choice, such as a version, and no tag.
+    keys = {key for one in literals for key, allowed in one.items() if len(allowed) == 1}
     shared = {key for key in keys if all(key in one for one in literals)}
     # A tag that only some classes have counts unless another class takes any value for it.
     untyped = {key for one, own in zip(matches, literals, strict=True) for key in one.values() if key not in own}

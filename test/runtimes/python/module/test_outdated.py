@@ -143,6 +143,30 @@ def test_a_valid_field_passes_its_validator_although_a_hook_needs_the_new_field(
     assert (type(received), received.host, received.new) == (kind, "db", None)
 
 
+def test_a_nested_model_post_init_gets_converted_values_and_private_attributes() -> None:
+    class Site(BaseModel):
+        tls: bool
+        new: str
+        _scheme: str = "unset"
+        _port: int = 80
+
+        def model_post_init(self, _: object) -> None:
+            self._scheme = "https" if self.tls else "http"
+            self.new.lower()
+
+    received = delete_value(Site, {"tls": "false"})
+
+    assert (received._scheme, received._port) == ("http", 80)
+
+
+def test_a_choice_that_was_removed_is_no_tag() -> None:
+    database = dataclasses.make_dataclass("Database", [("host", str), ("version", Literal["15", "16"])])
+    reference = dataclasses.make_dataclass("Reference", [("arn", str)])
+    kind = dataclasses.make_dataclass("Properties", [("value", database | reference)])
+
+    assert delete(kind, {"value": {"host": "db", "version": "14"}}).value == database("db", "14")
+
+
 class Queue(BaseModel):
     kind: Literal["queue"]
     name: str

@@ -39,8 +39,21 @@ class OutdatedParser(Parser):
             return self._reject("a member of its union", value, path)
         return super()._parse_union(tuple(candidates), value, path)
 
+    def _convert_fields(self, model: Any) -> None:
+        """As in a validation, a field's validator sees the earlier fields converted, and may compute its default."""
+        fields, given = type(model).model_fields, model.model_fields_set
+        names = [name for name, field in fields.items() if name in given or _validates_default(model, field)]
+        for name in [*names, *given.difference(fields)]:
+            vars(model)[name] = self._parse_field(model, name)
+
     def _parse_rejected_field(self, model: Any, name: str, value: object) -> object:
         return _parse_part(find_hint(model, name), value, model.model_config)
+
+
+def _validates_default(model: Any, field: Any) -> bool:
+    """https://docs.pydantic.dev/latest/concepts/fields/#validate-default-values"""
+    setting = model.model_config.get("validate_default") if field.validate_default is None else field.validate_default
+    return bool(setting) and not field.is_required()
 
 
 def _is_valid(kind: object, value: object) -> bool:

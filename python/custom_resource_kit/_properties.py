@@ -95,11 +95,14 @@ class Parser:
         model = kind.model_construct(**value)
         for name in kind.model_fields:
             vars(model).setdefault(name, None)
-        # The valid fields are still converted, or a Delete would get "false" for False, and a dict for a model.
+        self._convert_fields(model)
+        return model
+
+    def _convert_fields(self, model: Any) -> None:
+        """The valid fields are still converted, or a Delete would get "false" for False, and a dict for a model."""
         given_model = model.model_copy()
         for name in given_model.model_fields_set:
             vars(model)[name] = self._parse_field(given_model, name)
-        return model
 
     def _parse_field(self, given_model: Any, name: str) -> object:
         kind, given = type(given_model), getattr(given_model, name)

@@ -159,6 +159,25 @@ def test_a_nested_model_post_init_gets_converted_values_and_private_attributes()
     assert (received._scheme, received._port) == ("http", 80)
 
 
+@pytest.mark.parametrize("is_nested", [False, True])
+def test_a_validator_sees_earlier_fields_converted_and_computes_its_default(is_nested: bool) -> None:
+    class Site(BaseModel, validate_default=True):
+        server: Server
+        name: str
+        bucket: str | None = None
+        day: date = Field(default="2027-01-03", validate_default=False)
+
+        @pydantic.field_validator("name", "bucket")
+        @classmethod
+        def add_port(cls, value: str | None, info: Any) -> str:
+            return f"{value or 'data'}-{info.data['server'].port}"
+
+    given: dict[str, object] = {"server": GIVEN, "name": "shop"}
+    received = delete_value(Site, given) if is_nested else delete(Site, given)
+
+    assert (received.name, received.bucket, received.day) == ("shop-5432", "data-5432", "2027-01-03")
+
+
 def test_a_choice_that_was_removed_is_no_tag() -> None:
     database = dataclasses.make_dataclass("Database", [("host", str), ("version", Literal["15", "16"])])
     reference = dataclasses.make_dataclass("Reference", [("arn", str)])

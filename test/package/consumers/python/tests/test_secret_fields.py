@@ -9,6 +9,8 @@ import pytest
 from aws_cdk import Annotations as Acknowledgements
 from aws_cdk import Fn, NestedStack, Token, aws_secretsmanager
 from aws_cdk.assertions import Annotations, Match, Template
+from custom_resource_kit import Handler
+from custom_resource_kit.testing import LocalResource
 from defined import add, read_properties, receive
 from moto import mock_aws
 from pydantic import AliasPath, BaseModel, Field, RootModel, Secret, SecretBytes, SecretStr, create_model
@@ -137,3 +139,35 @@ def test_with_the_advised_arn_the_handler_reads_the_secret_and_the_template_lack
 
     assert list_warnings(stack) == []
     assert PLAIN not in json.dumps(Template.from_stack(stack).to_json())
+
+
+def test_with_the_advised_optional_fields_the_replaced_thing_is_deleted_with_its_password(stack):
+    before = create_model("Properties", password=(SecretStr, ...))
+    after = create_model("Properties", password=(SecretStr | None, None), password_arn=(str | None, None))
+    things = {}
+
+    def read_password(properties):
+        return properties.password.get_secret_value() if properties.password else f"in {properties.password_arn}"
+
+    def define(kind):
+        def create(request):
+            things[request.physical_resource_id] = read_password(request.properties)
+
+        def delete(request):
+            assert things.pop(request.physical_resource_id) == read_password(request.properties)
+
+        handler = Handler(kind, replace_on="all")
+        handler.create(create)
+        handler.delete(delete)
+        return handler
+
+    handlers = [define(before)]
+    resource = LocalResource(lambda event, context: handlers[-1](event, context))
+    resource.create(password=PLAIN)
+    handlers.append(define(after))
+
+    resource.update({"password_arn": "arn"})
+    add(stack, after, password_arn="arn")
+
+    assert list(things.values()) == ["in arn"]
+    assert list_warnings(stack) == []

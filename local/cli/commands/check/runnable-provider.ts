@@ -69,8 +69,9 @@ function findObstacle({ token, topics }: Target, lambda: LambdaHost, hasEmulator
   if (service === undefined) return undefined;
 
   const receivers = service === 'sns' ? topics.listSubscribers(token) : [token];
-  if (receivers.length === 0)
+  if (receivers.length === 0) {
     return `No local function subscribes to the topic ${token}. ${NO_QUEUES} ${CHECK_ITS_SOURCE}`;
+  }
 
   for (const arn of receivers) {
     const handlers = listHandlers(arn, lambda);

@@ -44,7 +44,7 @@ class OutdatedParser(Parser):
         fields, given = type(model).model_fields, model.model_fields_set
         names = [name for name, field in fields.items() if name in given or _validates_default(model, field)]
         for name in [*names, *given.difference(fields)]:
-            vars(model)[name] = self._parse_field(model, name)
+            vars(model)[name] = self._parse_field(_copy_for_field(model, name), name)
 
     def _parse_rejected_field(self, model: Any, name: str, value: object) -> object:
         return _parse_part(find_hint(model, name), value, model.model_config)
@@ -54,6 +54,22 @@ def _validates_default(model: Any, field: Any) -> bool:
     """https://docs.pydantic.dev/latest/concepts/fields/#validate-default-values"""
     setting = model.model_config.get("validate_default") if field.validate_default is None else field.validate_default
     return bool(setting) and not field.is_required()
+
+
+def _copy_for_field(model: Any, name: str) -> Any:
+    """Returns the model that the validators of one field see."""
+    copy = model.model_copy()
+    # A model validator runs with each field, and may edit the values of the others.
+    if type(model).__pydantic_decorators__.model_validators:
+        with contextlib.suppress(Exception):
+            copy = model.model_copy(deep=True)
+
+    # A default must not be computed from the None that stands for a missing field.
+    if name not in model.model_fields_set:
+        for other, field in type(model).model_fields.items():
+            if field.is_required() and other not in model.model_fields_set:
+                del vars(copy)[other]
+    return copy
 
 
 def _is_valid(kind: object, value: object) -> bool:

@@ -79,12 +79,19 @@ def _list_tag_keys(kinds: list[Any], value: dict[str, object], discriminator: ob
         return {key for one in matches if (key := one.get(discriminator))}
 
     literals = [_read_literals(kind, value, config) for kind in kinds]
-    # A `Literal` with several values in each class is a choice, such as a version, and no tag.
-    keys = {key for one in literals for key, allowed in one.items() if len(allowed) == 1}
+    keys = {key for one in literals for key in one if _is_tag(key, value[key], literals)}
     shared = {key for key in keys if all(key in one for one in literals)}
     # A tag that only some classes have counts unless another class takes any value for it.
     untyped = {key for one, own in zip(matches, literals, strict=True) for key in one.values() if key not in own}
     return shared or keys - untyped
+
+
+def _is_tag(key: str, given: object, literals: list[dict[str, list[object]]]) -> bool:
+    """A `Literal` with several values may be a choice, such as a version. Then each class must have it."""
+    choices = [one[key] for one in literals if key in one]
+    if any(len(allowed) == 1 for allowed in choices):
+        return True
+    return len(choices) == len(literals) and any(stringify_scalars(given) in allowed for allowed in choices)
 
 
 def _is_named(kind: Any, value: dict[str, object], keys: set[str], config: Config) -> bool:

@@ -178,6 +178,44 @@ def test_a_validator_sees_earlier_fields_converted_and_computes_its_default(is_n
     assert (received.name, received.bucket, received.day) == ("shop-5432", "data-5432", "2027-01-03")
 
 
+def test_a_default_is_not_computed_from_a_missing_field() -> None:
+    class Site(BaseModel):
+        new: str
+        keeps_data: bool = Field(default=True, validate_default=True)
+
+        @pydantic.field_validator("keeps_data")
+        @classmethod
+        def keep_in_production(cls, _: bool, info: Any) -> bool:
+            return bool(info.data["new"] == "prod")
+
+    assert delete(Site, {}).keeps_data is True
+
+
+def test_a_model_validator_edits_a_nested_value_only_once() -> None:
+    class Item(BaseModel):
+        name: str
+
+    class Site(BaseModel):
+        item: Item
+        stage: str
+        size: int
+        new: str
+
+        @pydantic.model_validator(mode="after")
+        def add_stage(self) -> "Site":
+            self.item.name = f"{self.stage}-{self.item.name}"
+            return self
+
+    assert delete(Site, {"item": {"name": "orders"}, "stage": "prod", "size": "1"}).item.name == "prod-orders"
+
+
+def test_a_tag_may_have_several_values_in_each_class() -> None:
+    mysql = create_model("MySql", engine=(Literal["mysql", "mariadb"], ...))
+    postgres = create_model("Postgres", engine=(Literal["postgres", "aurora"], ...), new=(str, ...))
+
+    assert type(delete_value(mysql | postgres, {"engine": "aurora"})) is postgres
+
+
 def test_a_choice_that_was_removed_is_no_tag() -> None:
     database = dataclasses.make_dataclass("Database", [("host", str), ("version", Literal["15", "16"])])
     reference = dataclasses.make_dataclass("Reference", [("arn", str)])

@@ -119,8 +119,9 @@ def test_the_warning_changes_no_property_and_can_be_acknowledged(stack):
     assert read_properties(stack) == {"login": {"api_key": PLAIN}}
     assert list_warnings(stack) == [
         "properties.value is declared as a secret, but the template shows the value that you pass. Declare a str, pass "
-        "the ARN of a secret instead, and read it in the handler. If the value has been deployed, rotate it. Under "
-        "replace_on, this change replaces the thing. If the value is no secret, acknowledge this warning. "
+        "the ARN of a secret instead, and read it in the handler. If the value has been deployed, put the ARN in a new "
+        "field, make both optional, and rotate the value after that deployment: under replace_on, it replaces the "
+        "thing, whose Delete gets the old field. If the value is no secret, acknowledge this warning. "
         "[ack: cdk-custom-resource-kit:secretInTemplate]"
     ]
 

@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, sep } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { hasManifest, listPublishedFiles } from './cloud-assembly';
 import { isObject, Value } from '../template/value';
@@ -123,7 +123,9 @@ export class FunctionCode {
 export function findAsset(objectKey: string, folders: readonly string[]): string | undefined {
   const [directory = '.'] = folders;
   const published = findPublishedPath(objectKey, directory);
-  if (published !== undefined && !isSourceFolder(published)) return resolve(directory, published);
+  if (published !== undefined && !isAbsolute(published)) return join(directory, published);
+  // An absolute path may also be a source folder, or be gone because the project has moved.
+  if (published !== undefined && statSync(published, { throwIfNoEntry: false })?.isFile()) return published;
 
   const name = `asset.${basename(objectKey, '.zip')}`;
   const candidates = folders.flatMap((folder) => [join(folder, name), join(folder, `${name}.zip`)]);

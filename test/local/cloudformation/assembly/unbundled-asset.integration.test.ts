@@ -1,6 +1,6 @@
 /** Apps that were synthesized without bundling, as by `cdk ls`. */
 import { execSync } from 'node:child_process';
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { App, CfnResource, CustomResource, DockerImage, Duration, NestedStack, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
@@ -73,6 +73,20 @@ test('a source folder is not copied beside the state file, and still runs after 
 
   expect(kept).toEqual([expect.stringMatching(/^asset\.\w+\.source$/)]);
   expect(destroyed.code).toBe(0);
+}, 60_000);
+
+test('after its project has moved, a stack is still saved, and a new synthesis lets destroy succeed', async () => {
+  const project = writeProject(INSTALLED);
+  const moved = `${project}-moved`;
+  await runCli(['deploy', synthesize(project), '--state', join(project, 'local.json')]);
+  renameSync(project, moved);
+  const state = ['--state', join(moved, 'local.json')];
+
+  const { stdout, stderr } = await runCli(['destroy', join(moved, 'cdk.out'), ...state]);
+
+  expect(stdout + stderr).toContain('synthesize the deployed code again');
+  expect(stdout + stderr).not.toContain('Cannot write');
+  expect(await runCli(['destroy', synthesize(moved), ...state])).toMatchObject({ code: 0 });
 }, 60_000);
 
 test('a function and a layer that were deployed bundled keep their code after a synthesis without bundling', async () => {

@@ -3,8 +3,10 @@ import type { Lookup, Observation } from './facts';
 import type { UpdateNote } from './last-updates';
 import type { Thing } from '../things/thing';
 import type { Work } from '../work/create';
+import type { Strategy } from '../work/strategy';
 
 export interface Update extends Work {
+  readonly strategy: Strategy;
   /** The resource's thing. Undefined after a failed Create. */
   readonly current: Thing | undefined;
   readonly note: UpdateNote;

@@ -1,4 +1,4 @@
-"""The messages about a named thing. lambda/runtime/named/reasons.ts has the same ones."""
+"""The messages about a named thing. lambda/runtime/define/named/reasons.ts has the same ones."""
 
 from __future__ import annotations
 

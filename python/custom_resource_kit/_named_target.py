@@ -1,4 +1,4 @@
-"""Calls the author's functions for one named thing, and judges its mark, as in lambda/runtime/named/calls.ts."""
+"""Calls the author's functions for one named thing, and judges its mark, as in lambda/runtime/define/named/calls.ts."""
 
 from __future__ import annotations
 

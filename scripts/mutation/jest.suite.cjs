@@ -9,10 +9,10 @@ module.exports = createJestConfig({
   ],
   testPathIgnorePatterns: [
     '\\.(integration|fuzz)\\.test\\.ts$',
-    '/runtime/(channels|forgotten-await)\\.test\\.ts$',
+    '/runtime/process/(channels|forgotten-await)\\.test\\.ts$',
     '/contract/types\\.test\\.ts$',
     // These read assets/ and test/released/, which Stryker does not copy.
-    '/(runtime/timeout-advice|shared/phrases)\\.test\\.ts$',
+    '/(runtime/request/timeout-advice|shared/phrases)\\.test\\.ts$',
   ],
   moduleNameMapper: { '/assets/s3/index\\.js$': '<rootDir>/lambda/s3/index.ts' },
   testEnvironment: './scripts/mutation/environment.cjs',

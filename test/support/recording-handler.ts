@@ -2,7 +2,7 @@
 import { startResponseServer, type ResponseServer } from './fakes/response-server';
 import { aCreate, aDelete, anUpdate, type RequestEvent } from './requests';
 import { aRuntime, type TestRuntime } from './runtime';
-import type { HandlerDefinition } from '../../lambda/runtime/work/definition';
+import type { HandlerDefinition } from '../../lambda/runtime/methods/definition';
 
 /** The log location for `aContext`, which ends every failure reason. */
 export const LOG_LOCATION =

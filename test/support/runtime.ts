@@ -3,11 +3,11 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { aContext } from './requests';
-import type { RuntimeDependencies } from '../../lambda/runtime/dependencies';
-import { invoke } from '../../lambda/runtime/invoke';
-import { ResponseCache } from '../../lambda/runtime/protocol/response-cache';
-import { LastUpdates } from '../../lambda/runtime/update/last-updates';
-import type { HandlerDefinition, Methods } from '../../lambda/runtime/work/definition';
+import type { HandlerDefinition, Methods } from '../../lambda/runtime/methods/definition';
+import { LastUpdates } from '../../lambda/runtime/process/last-updates';
+import type { RuntimeDependencies } from '../../lambda/runtime/request/dependencies';
+import { invoke } from '../../lambda/runtime/request/invoke';
+import { ResponseCache } from '../../lambda/runtime/request/response-cache';
 import { put } from '../../lambda/shared/protocol/put';
 import { RegisteredSecrets } from '../../lambda/shared/secrets';
 

@@ -1,6 +1,6 @@
 /**
  * Keeps the process alive after a crash during a request, so that the runtime can respond. It then ends the process
- * itself (end-process.ts), because the process may be in any state.
+ * itself (../request/end-process.ts), because the process may be in any state.
  *
  * | state       | when                                         | an uncaught error                   | `process.exit`         |
  * |-------------|----------------------------------------------|-------------------------------------|------------------------|

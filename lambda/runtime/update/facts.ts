@@ -1,9 +1,9 @@
 /** What the planner (plan.ts) knows about an Update, and what it can decide. */
-import type { Stage } from './last-updates';
 import type { Rule as AnyRule } from '../../shared/rules';
+import type { Stage } from '../process/last-updates';
 import type { Difference, Identity } from '../things/identity';
 import { formatPhysicalId, parsePhysicalId, type Thing } from '../things/thing';
-import type { Properties } from '../types';
+import type { Properties } from '../types/requests';
 
 export interface Facts {
   /** The thing that the request's physical ID names. Undefined for the placeholder ID of a failed Create. */

@@ -5,7 +5,7 @@ import type { Failure, Update } from './update';
 import { formatError, failWith } from '../../shared/reason';
 import { isRecord } from '../../shared/values';
 import { findEarlier } from '../things/thing';
-import type { PhysicalResourceRequest } from '../types';
+import type { PhysicalResourceRequest } from '../types/requests';
 
 /** Adds the result of a lookup to `observed`. facts.ts has the table of lookups. */
 export async function lookUp(update: Update, lookup: Lookup, failure?: Failure): Promise<void> {

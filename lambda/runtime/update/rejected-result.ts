@@ -12,7 +12,6 @@
  *
  * A crash as the method returns is forgiven in the same rollbacks. Its result is valid, so that response stays.
  */
-import { hasFailed, type UpdateNote } from './last-updates';
 import {
   describeRejectedResult,
   describeRollbackWithCrash,
@@ -24,11 +23,12 @@ import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
 import type { Response } from '../../shared/protocol/response';
 import { failWith, formatError, joinSentences } from '../../shared/reason';
 import { toRecord } from '../../shared/values';
+import type { RequestContext } from '../methods/context';
+import type { Work } from '../methods/create';
+import type { HandlerDefinition } from '../methods/definition';
+import { mayBeSecret, mayBeUnfinished } from '../methods/parse-result';
+import { hasFailed, type UpdateNote } from '../process/last-updates';
 import { parsePhysicalId } from '../things/thing';
-import type { RequestContext } from '../work/context';
-import type { Work } from '../work/create';
-import type { HandlerDefinition } from '../work/definition';
-import { mayBeSecret, mayBeUnfinished } from '../work/result';
 
 /** A method has finished its work on the current thing, but its result is invalid. */
 export class RejectedResult extends Error {

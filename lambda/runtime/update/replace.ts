@@ -7,9 +7,9 @@ import type { Failure, Update } from './update';
 import { IN_A_ROLLBACK } from '../../shared/phrases';
 import type { Response } from '../../shared/protocol/response';
 import { failWith } from '../../shared/reason';
+import { callCreate, type RecordId } from '../methods/create';
+import { nameCreateMethod } from '../methods/definition';
 import { isNamedBy, parsePhysicalId, wasCreatedWith, type Thing } from '../things/thing';
-import { callCreate, type RecordId } from '../work/create';
-import { nameCreateMethod } from '../work/definition';
 
 /** @param goneId the ID of an earlier thing that `read` has reported as gone */
 export async function replaceThing(update: Update, goneId: string | undefined): Promise<Response> {

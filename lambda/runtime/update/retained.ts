@@ -19,9 +19,9 @@
 import type { Facts, Observation } from './facts';
 import { isDefaultId } from '../../../src/wire/default-id';
 import { isRecord, toRecord } from '../../shared/values';
+import type { RequestContext, ResolvedProperties } from '../methods/context';
 import { listEarlierIds, predictId, wasCreatedWith, type Thing } from '../things/thing';
-import type { Awaitable, PhysicalResourceRequest } from '../types';
-import type { RequestContext, ResolvedProperties } from '../work/context';
+import type { Awaitable, PhysicalResourceRequest } from '../types/requests';
 
 export interface Replacement {
   readonly current: Thing | undefined;

@@ -1,9 +1,9 @@
 /** What the steps of an Update share. */
 import type { Lookup, Observation } from './facts';
-import type { UpdateNote } from './last-updates';
+import type { Strategy } from './strategy';
+import type { Work } from '../methods/create';
+import type { UpdateNote } from '../process/last-updates';
 import type { Thing } from '../things/thing';
-import type { Work } from '../work/create';
-import type { Strategy } from '../work/strategy';
 
 export interface Update extends Work {
   readonly strategy: Strategy;

@@ -42,7 +42,7 @@ function parseWarning(line: string): string | undefined {
   // This package's logger, Powertools and Lambda's JSON format all use these two fields.
   const entry = tryParseJson(text ?? line);
   if (!isRecord(entry) || !/^warn(ing)?$/i.test(String(entry.level))) return text;
-  // The runtime cannot know whether a `create` that threw has created anything (lambda/runtime/work/create.ts).
+  // The runtime cannot know whether a `create` that threw has created anything (lambda/runtime/methods/create.ts).
   if (entry.isGuess === true) return undefined;
   return typeof entry.message === 'string' ? entry.message : (text ?? line);
 }

@@ -1,7 +1,7 @@
 /** The service behind the manual's DNS handler, and that handler as it is printed today and was in 0.10.0. */
 import { aResource } from './in-process-stack';
 import { loadHandler, readSample, SAMPLES_0_10_0 } from './samples';
-import type { DefinedHandler } from '../../../lambda/runtime/define-handler';
+import type { DefinedHandler } from '../../../lambda/runtime/define/define-handler';
 
 export const DNS_HANDLER = readSample('write/replacement-and-ownership.md', 'dns-record.handler.ts');
 export const DNS_HANDLER_0_10_0 = readSample(SAMPLES_0_10_0, 'dns-record.handler.ts');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { parseCodeBlocks } from './code-blocks';
 import * as runtime from '../../../lambda/runtime';
-import type { DefinedHandler } from '../../../lambda/runtime/define-handler';
+import type { DefinedHandler } from '../../../lambda/runtime/define/define-handler';
 import type { CustomResourceRequest } from '../../../local/cloudformation/protocol/request';
 import type { Variants } from '../../../local/cloudformation/protocol/variants';
 import type { ValueObject } from '../../../local/cloudformation/template/value';

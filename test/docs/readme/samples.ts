@@ -4,7 +4,7 @@ import * as zod from 'zod';
 import { parseCodeBlocks } from './code-blocks';
 import { readPage } from './in-process-stack';
 import * as runtime from '../../../lambda/runtime';
-import type { DefinedHandler } from '../../../lambda/runtime/define-handler';
+import type { DefinedHandler } from '../../../lambda/runtime/define/define-handler';
 import * as contract from '../../../src/contract';
 
 const PACKAGES = { 'cdk-custom-resource-kit/runtime': runtime, 'cdk-custom-resource-kit/contract': contract, zod };

@@ -1,6 +1,6 @@
 /** Runs handlers that have a contract, with a readable log and a real HTTP server that stands in for S3. */
 import type { LambdaHandler } from '../../../lambda/runtime';
-import type { DefinedHandler } from '../../../lambda/runtime/define-handler';
+import type { DefinedHandler } from '../../../lambda/runtime/define/define-handler';
 import { aRuntime, type TestRuntime } from '../../support/runtime';
 
 /** The runtime for a handler that `defineHandler` returned. */

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import type { Api, Call } from './service';
 import type { Design } from './story';
 import { defineHandler, defineNamedHandler, type Properties, type ResourceRequest } from '../../../lambda/runtime';
-import type { DefinedHandler } from '../../../lambda/runtime/define-handler';
-import { LastUpdates } from '../../../lambda/runtime/update/last-updates';
+import type { DefinedHandler } from '../../../lambda/runtime/define/define-handler';
+import { LastUpdates } from '../../../lambda/runtime/process/last-updates';
 import type { Put } from '../../../lambda/shared/protocol/put';
 import { aRuntime } from '../../support/runtime';
 

@@ -1,4 +1,4 @@
-/** The rows of table.ts for named handlers. lambda/runtime/named/methods.ts has the rules that they follow. */
+/** The rows of table.ts for named handlers. lambda/runtime/define/named/normalize-named.ts has the rules that they follow. */
 import type { Ending, Scenario, Shape, Step } from './scenario';
 
 export const NAMED = { form: 'named' } as const;

@@ -2,8 +2,8 @@
 import { Readable } from 'node:stream';
 import { S3Client } from '@aws-sdk/client-s3';
 import type { Thing, World } from './world';
-import { defineHandler, type DefinedHandler } from '../../../lambda/runtime/define-handler';
-import type { HandlerDefinition } from '../../../lambda/runtime/work/definition';
+import { defineHandler, type DefinedHandler } from '../../../lambda/runtime/define/define-handler';
+import type { HandlerDefinition } from '../../../lambda/runtime/methods/definition';
 import { bucketObject } from '../../../lambda/s3/object/contract';
 import { createMethods } from '../../../lambda/s3/object/methods';
 

@@ -1,7 +1,7 @@
 /** The things in external services, and handlers for them that follow docs/ and examples/. */
 import * as z from 'zod';
 import type { Exception } from './exceptions';
-import type { HandlerDefinition, Methods } from '../../../lambda/runtime/work/definition';
+import type { HandlerDefinition, Methods } from '../../../lambda/runtime/methods/definition';
 import { defineResource } from '../../../src/contract';
 import { Exceptions } from '../../support/tally';
 

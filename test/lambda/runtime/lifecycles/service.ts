@@ -1,7 +1,7 @@
 /** A service that holds things, and the handlers that people write for it. */
 import { DEFAULT_ZONE, type Version } from './contracts';
 import type { PhysicalResourceRequest, Properties } from '../../../../lambda/runtime';
-import type { Methods } from '../../../../lambda/runtime/work/definition';
+import type { Methods } from '../../../../lambda/runtime/methods/definition';
 
 export interface Thing {
   readonly id: string;

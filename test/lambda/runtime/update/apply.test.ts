@@ -1,7 +1,7 @@
-/** What an Update notes for its rollback, and what it refrains from. ../update.test.ts has the ordinary cases. */
+/** What an Update notes for its rollback, and what it refrains from. update.test.ts has the ordinary cases. */
 import * as z from 'zod';
 import type { PhysicalResourceRequest } from '../../../../lambda/runtime';
-import type { Stage } from '../../../../lambda/runtime/update/last-updates';
+import type { Stage } from '../../../../lambda/runtime/process/last-updates';
 import { defineResource } from '../../../../src/contract';
 import { UNKNOWN } from '../../../../src/wire';
 import { fails } from '../../../support/recording-handler';

@@ -12,7 +12,7 @@ import { S3Client } from '@aws-sdk/client-s3';
 import * as fc from 'fast-check';
 import { respond } from '../../../../lambda/responder/respond';
 import { defineHandler } from '../../../../lambda/runtime';
-import type { DefinedHandler } from '../../../../lambda/runtime/define-handler';
+import type { DefinedHandler } from '../../../../lambda/runtime/define/define-handler';
 import { bucketFolder } from '../../../../lambda/s3/folder/contract';
 import { createMethods, RETURN_TIME } from '../../../../lambda/s3/folder/methods';
 import { createLogger } from '../../../../lambda/shared/logger';

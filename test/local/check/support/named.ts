@@ -1,6 +1,6 @@
 /** A named handler for DNS records in memory, and the ordinary bugs of that form. */
 import { defineNamedHandler } from '../../../../lambda/runtime';
-import type { Properties } from '../../../../lambda/runtime/types';
+import type { Properties } from '../../../../lambda/runtime/types/requests';
 
 export interface DnsRecord {
   readonly value?: unknown;

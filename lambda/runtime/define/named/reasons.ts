@@ -1,0 +1,78 @@
+/** The messages about a named thing. python/custom_resource_kit/_named_reasons.py has the same ones. */
+import type { MarkKind } from './marks';
+import { DELETE_SKIPPED, HAS_NO_MARK, IN_A_ROLLBACK, MARK_NOT_SHOWN } from '../../../shared/phrases';
+
+/** A thing that a Create or an Update must not change. */
+export interface Obstacle {
+  readonly name: string;
+  readonly kind: MarkKind;
+  /** The mark with which the resource would accept the thing. */
+  readonly mark: string;
+  /** The `replaceOn` properties that the request changes. */
+  readonly changed: readonly string[];
+}
+
+const UNCHANGED = 'Nothing was changed.';
+const IF_UNUSED = 'If it is new and unused after the rollback, delete it yourself';
+
+/** The thing is in the way of a Create or a replacement. */
+export function describeTakenName({ name, kind, mark, changed }: Obstacle): string {
+  const problem = `"${name}" already exists, and ${describeMark(kind)}. ${UNCHANGED}`;
+  if (kind === 'none') return `${problem} Choose another name.`;
+  if (kind === 'another owner') {
+    return `${problem} Choose another name. If you have renamed the construct, keep its logical ID.`;
+  }
+
+  if (changed.length > 0) return `${problem} ${describeRenameFix(changed, mark)}`;
+  return `${problem} Choose another name. To adopt it instead, set its mark to ${mark}.`;
+}
+
+/** The old and the new name both lead to a plain mark, so they may lead to one thing. */
+export function describeAmbiguousName({ name, mark, changed }: Obstacle): string {
+  return `"${name}" may be this resource's current thing. ${UNCHANGED} ${describeRenameFix(changed, mark)}`;
+}
+
+/** The thing of an Update in place has lost its mark, or another thing has taken its name. */
+export function describeLostMark({ name, kind, mark }: Obstacle): string {
+  const fix = `If it is this resource's thing, set its mark to ${mark}.`;
+  return `"${name}" ${describeMark(kind)}. ${UNCHANGED} ${fix} ${IN_A_ROLLBACK}`;
+}
+
+export function describeInvalidName(property: string, got: string): string {
+  return (
+    `To name the thing, ${property} must be a string, a number or a boolean, but got ${got}. ` +
+    'Pass such a value, give it a default, or take it out of replaceOn.'
+  );
+}
+
+export function describeSkippedDelete(name: string, kind: MarkKind): string {
+  return `"${name}" ${DELETE_SKIPPED} ${describeMark(kind)}. It may be orphaned.`;
+}
+
+export function describeUnseenMark(name: string, cause = 'Store owner or shortOwner in apply.'): string {
+  return `${MARK_NOT_SHOWN} "${name}". ${cause}`;
+}
+
+/** `apply` has failed between creating and marking a thing, or another owner has just created it. */
+export function describeUnmarkedThing(name: string): string {
+  return `"${name}" now exists without a mark. If this request has created it, delete it before you deploy again`;
+}
+
+/** `apply` has reported that something exists, although `find` had found nothing. */
+export function describeConflict(name: string, hasOwnMark: boolean): string {
+  if (hasOwnMark) return `"${name}" was not deleted, because this request may not have created it. ${IF_UNUSED}`;
+  return `"${name}" may exist, although find did not return it. Nothing was deleted`;
+}
+
+function describeMark(kind: MarkKind): string {
+  if (kind === 'none') return HAS_NO_MARK;
+  return kind === 'another owner' ? "has another owner's mark" : "has this resource's mark for another name";
+}
+
+/** If the current thing got the new mark, a rollback would delete it. */
+function describeRenameFix(changed: readonly string[], mark: string): string {
+  return (
+    `The service may take both names for one. Restore ${changed.join(' and ')}, or choose a name that is free. ` +
+    `Only if it is a separate thing, such as a restored copy, set its mark to ${mark}.`
+  );
+}

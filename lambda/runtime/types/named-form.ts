@@ -1,0 +1,46 @@
+/** The types of a handler for a thing whose name the stack chooses. */
+import type { KeepsId, ResourceHandlers, ResultWith, SpelledOut } from './handlers';
+import type { AddedMembers, Awaitable, PendingResult, ResourceRequest } from './requests';
+
+/** What `find` returns for a thing that exists, whoever owns it. Add whatever `apply` and `delete` need. */
+export interface Found {
+  /** The value of the tag or comment in which `apply` stores `owner` or `shortOwner`, if the thing has one. */
+  readonly mark: string | null | undefined;
+}
+
+/** The request that the methods of a named handler receive. */
+export type NamedRequest<P, Name extends string> = ResourceRequest<P, Name> & AddedMembers;
+
+/** Deployed properties may be older than the contract, so only those that name the thing are certain. */
+type Deployed<P, ReplaceOn> = Partial<P> & Pick<P, ReplaceOn & keyof P>;
+
+/** The methods for a thing that its `replaceOn` properties name. Write `find` first, so that its result has a type. */
+export interface NamedHandlers<P, O, Name extends string, ReplaceOn, Thing extends Found, State>
+  extends Pick<ResourceHandlers<P, O, Name, State, AddedMembers>, 'poll'> {
+  /**
+   * Handles the Delete that follows a killed or cancelled Create, if the thing exists and has this resource's mark.
+   * The stack may have retained it earlier, so use `'delete'`, which calls `delete`, only for a thing without data.
+   *
+   * @default - the thing stays, and the next deployment adopts it
+   */
+  deleteUnknown?: 'delete' | ((request: NamedRequest<Deployed<P, ReplaceOn>, Name>, found: Thing) => unknown);
+  /**
+   * Looks up the thing that `properties` name, whoever owns it. Return `undefined` exactly if there is none, and let
+   * every other error through. The runtime retries the method while access is denied, as `retryWhileDenied` does.
+   */
+  find(request: NamedRequest<Deployed<P, ReplaceOn>, Name>): Awaitable<Thing | null | undefined>;
+  /**
+   * Makes the thing match `properties`, and stores `owner` or `shortOwner` on it, if possible in the call that creates
+   * it. It runs on Create, on every Update and in a rollback, but never for another owner's thing.
+   *
+   * If it fails, a new thing that already has its mark is normally deleted.
+   *
+   * @param found the thing, unless it has yet to be created. It may be half finished, so repeat every other step
+   */
+  apply(
+    request: NamedRequest<P, Name>,
+    found: Thing | undefined,
+  ): Awaitable<SpelledOut<ResultWith<O> | (PendingResult<State> & KeepsId)>>;
+  /** Deletes the thing. It is called only for one that exists and has this resource's mark. */
+  delete(request: NamedRequest<Deployed<P, ReplaceOn>, Name>, found: Thing): unknown;
+}

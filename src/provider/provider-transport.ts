@@ -1,9 +1,9 @@
 /** How CloudFormation's requests reach a provider's function. */
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
-import { protectWhileReferenced } from './private/service-token';
-import { bindTopic } from './private/topic';
-import { TransportConfig } from './private/transport-config';
+import { protectWhileReferenced } from './private/transport/service-token';
+import { bindTopic } from './private/transport/topic';
+import { TransportConfig } from './private/transport/transport-config';
 import { SnsTopicOptions } from './sns-topic-options';
 
 /** How CloudFormation's requests reach a provider's function. */

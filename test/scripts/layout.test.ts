@@ -25,7 +25,7 @@ const IMPORTS: readonly (readonly [string, string, boolean])[] = [
   ['src/packaging', '../provider/resource-provider', false],
   ['src/packaging', './advice/node', false],
   ['src/packaging', './node/bundle-entry', true],
-  ['src/packaging/node', '../../provider/private/function', false],
+  ['src/packaging/node', '../../provider/private/function/role', false],
   ['src/packaging/node', '../provider-handler', false],
   ['src/packaging/node', '../../../lambda/shared/values', false],
   ['src/packaging/node', '../../private/checks', true],

@@ -14,7 +14,7 @@ import { misuse, spellName, spellNames } from '../../private/checks';
 import { resolveResource } from '../../private/template-graph';
 import { addNote } from '../../private/warnings';
 import { whenComplete } from '../../private/when-complete';
-import { SETTINGS_ID } from '../../provider/private/function';
+import { SETTINGS_ID } from '../../provider/private/function/provider-function';
 import { ResourceProvider } from '../../provider/resource-provider';
 import { ID_REFERENCE, SentCalls, takesOutputsFromChange } from '../../wire/aws-call';
 import { AwsApiCall } from '../aws-api-call';

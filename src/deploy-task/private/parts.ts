@@ -11,7 +11,7 @@ import { IConstruct } from 'constructs';
 import { Needs } from './bound-job';
 import { listDependencies } from '../../private/dependencies';
 import { findReferencedResources } from '../../private/template-graph';
-import { hashProperties } from '../../provider/private/function-hash';
+import { hashProperties } from '../../provider/private/function/hash';
 
 const FUNCTION = 'AWS::Lambda::Function';
 const STATE_MACHINE = 'AWS::StepFunctions::StateMachine';

@@ -2,8 +2,8 @@
 import { Duration, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
-import { checkServiceToken } from './service-token';
 import { checkServiceTimeout } from './times';
+import { checkServiceToken } from './transport/service-token';
 import { misuse } from '../../private/checks';
 import { setRequestSizeLimit } from '../../private/request-size';
 import { IResourceProvider, ResourceProviderAttributes } from '../resource-provider-ref';

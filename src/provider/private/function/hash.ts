@@ -14,13 +14,13 @@ import { createHash } from 'crypto';
 import { AssetStaging, CfnParameter, CfnResource, Fn, Lazy, Reference, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
-import { toMembers } from '../../contract/values';
-import { excludeLibraryCode } from '../../packaging/shared/built-code';
-import { spellName } from '../../private/checks';
-import { findRootStack } from '../../private/dependencies';
-import { isIntrinsic } from '../../private/secrets';
-import { findReferencedResources, resolveKeepingReferences } from '../../private/template-graph';
-import { addWarning } from '../../private/warnings';
+import { toMembers } from '../../../contract/values';
+import { excludeLibraryCode } from '../../../packaging/shared/built-code';
+import { spellName } from '../../../private/checks';
+import { findRootStack } from '../../../private/dependencies';
+import { isIntrinsic } from '../../../private/secrets';
+import { findReferencedResources, resolveKeepingReferences } from '../../../private/template-graph';
+import { addWarning } from '../../../private/warnings';
 
 /** Options for `hashFunctionCode`. */
 export interface FunctionHashOptions {

@@ -1,8 +1,8 @@
 /** Validates the ARN that resources use as their `ServiceToken`. It must never change, and must outlive them. */
 import { Aws, CfnParameter, CfnResource, IResolvable, Reference, Stack, Token, Tokenization } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { areKnownToDiffer, misuse, spellName } from '../../private/checks';
-import { addWarning } from '../../private/warnings';
+import { areKnownToDiffer, misuse, spellName } from '../../../private/checks';
+import { addWarning } from '../../../private/warnings';
 
 /**
  * `arn:<partition>:lambda:<region>:<account>:function:<name>[:<qualifier>]` or

@@ -3,9 +3,9 @@
  */
 import { CfnElement, CfnResource, Stack } from 'aws-cdk-lib';
 import { Construct, IConstruct } from 'constructs';
-import { misuse, spellName } from '../../private/checks';
-import { keepsTemplateOfFirstVersion } from '../../private/compat/first-version';
-import { MAX_LOGICAL_ID } from '../../private/quotas';
+import { misuse, spellName } from '../../../private/checks';
+import { keepsTemplateOfFirstVersion } from '../../../private/compat/first-version';
+import { MAX_LOGICAL_ID } from '../../../private/quotas';
 
 /** Letters and digits, with room for the suffix that the function's parts append. */
 const LOGICAL_ID = new RegExp(`^[A-Za-z0-9]{1,${MAX_LOGICAL_ID - 'Async'.length}}$`);

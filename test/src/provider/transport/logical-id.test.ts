@@ -2,8 +2,16 @@
 import { CfnElement, Stack } from 'aws-cdk-lib';
 import * as sns from 'aws-cdk-lib/aws-sns';
 import { Provider } from 'aws-cdk-lib/custom-resources';
-import { ProviderTransport, ResourceProvider, TypedCustomResource } from '../../../src';
-import { anApp, aHandler, aProvider, aStack, captureMessage, removeTemporaryFolders, getResources } from '../support';
+import { ProviderTransport, ResourceProvider, TypedCustomResource } from '../../../../src';
+import {
+  anApp,
+  aHandler,
+  aProvider,
+  aStack,
+  captureMessage,
+  removeTemporaryFolders,
+  getResources,
+} from '../../support';
 
 afterAll(removeTemporaryFolders);
 

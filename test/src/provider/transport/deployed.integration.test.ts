@@ -1,7 +1,7 @@
 /** Deploys whole stacks over SNS and through a relay, running the shipped code in separate processes. */
 import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { LocalCloudFormation } from '../../../local';
+import { LocalCloudFormation } from '../../../../local';
 import {
   OutputType,
   ProviderHandler,
@@ -9,8 +9,8 @@ import {
   RelayProvider,
   ResourceProvider,
   TypedCustomResource,
-} from '../../../src';
-import { aFolder, anApp, aProject, removeTemporaryFolders, ROOT } from '../support';
+} from '../../../../src';
+import { aFolder, anApp, aProject, removeTemporaryFolders, ROOT } from '../../support';
 
 afterAll(removeTemporaryFolders);
 

@@ -1,5 +1,5 @@
 /** What neither `functionOptions` nor a blueprint may set. */
-import { NOT_INVOCABLE } from './invocable-function';
+import { NOT_INVOCABLE } from './invocable';
 
 const TO_RESPONDER = 'every invocation must be reported to the responder';
 

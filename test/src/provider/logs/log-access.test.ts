@@ -3,8 +3,8 @@ import { Annotations, Aspects, Fn, Stack, Stage } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { IConstruct } from 'constructs';
-import { AwsCall, DeployTask, Job, ResourceProvider, ResourceProviderProps } from '../../../src';
-import { aHandler, aProvider, aStack, removeTemporaryFolders } from '../support';
+import { AwsCall, DeployTask, Job, ResourceProvider, ResourceProviderProps } from '../../../../src';
+import { aHandler, aProvider, aStack, removeTemporaryFolders } from '../../support';
 
 afterAll(removeTemporaryFolders);
 

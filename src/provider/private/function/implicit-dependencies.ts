@@ -9,8 +9,8 @@ import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
-import { CustomResourceDependencies, isCustomResource } from '../../private/dependencies';
-import { createValueMatcher, findResourceReferences } from '../../private/template-graph';
+import { CustomResourceDependencies, isCustomResource } from '../../../private/dependencies';
+import { createValueMatcher, findResourceReferences } from '../../../private/template-graph';
 
 /** The resource types that can give the function access: policies of any service, and security group rules. */
 const ACCESS_TYPES = /^AWS::(?:.*Policy|EC2::SecurityGroup(?:Ingress|Egress))$/;

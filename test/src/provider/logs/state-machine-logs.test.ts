@@ -8,7 +8,7 @@ import * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import * as sfn from 'aws-cdk-lib/aws-stepfunctions';
-import { DeployTask, Job, ResourceProvider } from '../../../src';
+import { DeployTask, Job, ResourceProvider } from '../../../../src';
 import {
   anApp,
   aProvider,
@@ -17,7 +17,7 @@ import {
   listTypes,
   removeTemporaryFolders,
   theOne,
-} from '../support';
+} from '../../support';
 
 afterAll(removeTemporaryFolders);
 

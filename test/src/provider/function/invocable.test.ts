@@ -1,9 +1,9 @@
 import { Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { RelayProvider } from '../../../src';
-import { checkInvocable } from '../../../src/provider/private/invocable-function';
-import { aProvider, aStack, removeTemporaryFolders } from '../support';
+import { RelayProvider } from '../../../../src';
+import { checkInvocable } from '../../../../src/provider/private/function/invocable';
+import { aProvider, aStack, removeTemporaryFolders } from '../../support';
 
 afterAll(removeTemporaryFolders);
 

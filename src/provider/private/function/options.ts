@@ -1,8 +1,8 @@
 /** Rejects Lambda function options that this library controls, or that are props of the provider. */
 import { IConstruct } from 'constructs';
 import { CONTROLLED } from './controlled-options';
-import { misuse, spellNames } from '../../private/checks';
-import type { ResourceProviderProps } from '../resource-provider-props';
+import { misuse, spellNames } from '../../../private/checks';
+import type { ResourceProviderProps } from '../../resource-provider-props';
 
 /** The options that are props of the provider, which validates them and supplies defaults. */
 const PROPS = [

@@ -4,9 +4,9 @@ import * as ecr from 'aws-cdk-lib/aws-ecr';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
-import { RelayProvider, TypedCustomResource } from '../../../src';
-import { FunctionHashOptions, hashFunctionCode } from '../../../src/provider/private/function-hash';
-import { aFolder, anApp, aStack, removeTemporaryFolders, theOne } from '../support';
+import { RelayProvider, TypedCustomResource } from '../../../../src';
+import { FunctionHashOptions, hashFunctionCode } from '../../../../src/provider/private/function/hash';
+import { aFolder, anApp, aStack, removeTemporaryFolders, theOne } from '../../support';
 
 afterAll(removeTemporaryFolders);
 

@@ -2,7 +2,7 @@ import { CfnParameter, Duration, Stack } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as sns from 'aws-cdk-lib/aws-sns';
-import { ProviderTransport, ResourceProvider, SnsTopicOptions, TypedCustomResource } from '../../../src';
+import { ProviderTransport, ResourceProvider, SnsTopicOptions, TypedCustomResource } from '../../../../src';
 import {
   aHandler,
   anApp,
@@ -14,7 +14,7 @@ import {
   getResources,
   theOne,
   listTypes,
-} from '../support';
+} from '../../support';
 
 afterAll(removeTemporaryFolders);
 

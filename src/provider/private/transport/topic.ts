@@ -5,14 +5,14 @@ import * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as sns from 'aws-cdk-lib/aws-sns';
 import { Construct, IConstruct } from 'constructs';
-import { destroyOnRemoval } from './removal';
+import { destroyOnRemoval } from '../removal';
 import { protectWhileReferenced } from './service-token';
 import { TransportConfig } from './transport-config';
-import { areKnownToDiffer, checkPattern, misuse, spellName, spellNames } from '../../private/checks';
-import { addWarning } from '../../private/warnings';
-import { SENDERS_FOREIGN, SENDERS_VARIABLE } from '../../wire';
-import { getOrCreateResponder } from '../responder';
-import type { SnsTopicOptions } from '../sns-topic-options';
+import { areKnownToDiffer, checkPattern, misuse, spellName, spellNames } from '../../../private/checks';
+import { addWarning } from '../../../private/warnings';
+import { SENDERS_FOREIGN, SENDERS_VARIABLE } from '../../../wire';
+import { getOrCreateResponder } from '../../responder';
+import type { SnsTopicOptions } from '../../sns-topic-options';
 
 /** The AWS managed key for SNS. It is free and requires only `sns:Publish`, but other accounts cannot use it. */
 const AWS_MANAGED_KEY = 'alias/aws/sns';

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ._cdk_conversion import Converter
+from ._cdk.conversion import Converter
 from ._wire import NOTHING_CREATED, split_physical_id, stringify_scalar
 
 __all__ = ["DeploymentFailed", "LocalResource", "StackStuck"]

@@ -54,12 +54,12 @@ function listOwnFiles(provider: ResourceProvider): string[] {
 }
 
 describe('the asset', () => {
-  test("holds the entry's folder and the module, without the module's helpers for tests", () => {
+  test("holds the entry's folder and the module, without the module's parts for apps and tests", () => {
     const provider = aProvider(anEntry({ 'sql/001.sql': '', 'custom_resource_kit/stale.py': '' }));
 
     expect(listOwnFiles(provider)).toEqual(['index.py', 'sql/001.sql']);
     expect(listAsset(provider)).toContain('custom_resource_kit/__init__.py');
-    expect(listAsset(provider).filter((name) => /testing|stale/.test(name))).toEqual([]);
+    expect(listAsset(provider).filter((name) => /cdk|testing|stale/.test(name))).toEqual([]);
   });
 
   test('has the same hash in another checkout, whatever tools have left there', () => {

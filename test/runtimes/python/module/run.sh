@@ -30,7 +30,7 @@ grep -qx 'Metadata-Version: 2.4' "$venv"/lib/python*/site-packages/cdk_custom_re
 "$venv/bin/ruff" check --no-cache --config python/pyproject.toml python lambda/database "$here"
 # With --strict, an unused `type: ignore` is an error, so mistakes.py proves that the types reject what it lists.
 # The files for apps need the CDK, so test/package/consumers checks their types.
-"$venv/bin/mypy" --strict --python-version 3.10 --cache-dir "$cache/mypy" --exclude '/_?cdk\w*\.py$' \
+"$venv/bin/mypy" --strict --python-version 3.10 --cache-dir "$cache/mypy" --exclude '/(cdk\.py$|_cdk/)' \
   python/custom_resource_kit lambda/database/wrapper.py "$here/mistakes.py"
 
 export VECTORS=$cache/vectors.json

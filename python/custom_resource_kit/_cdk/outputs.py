@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 
 from cdk_custom_resource_kit import OutputType, TypedCustomResource
 
-from ._fields import find_annotation, unwrap
-from ._properties import is_required
+from .._fields import find_annotation, unwrap
+from .._properties import is_required
 
 _SCALARS = {str: OutputType.STRING, int: OutputType.NUMBER, float: OutputType.NUMBER, bool: OutputType.BOOLEAN}
 

@@ -9,11 +9,11 @@ import enum
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ._cdk_conversion import is_instance, list_members
-from ._cdk_receiving import receive
-from ._cdk_spelling import has_spelling, is_url
-from ._fields import find_key, is_root_model, match_fields
-from ._properties import convert_to_json
+from .._fields import find_key, is_root_model, match_fields
+from .._properties import convert_to_json
+from .conversion import is_instance, list_members
+from .receiving import receive
+from .spelling import has_spelling, is_url
 
 
 class Arrival(NamedTuple):

@@ -6,9 +6,9 @@ import typing
 from collections.abc import Iterator
 from typing import Any
 
-from ._cdk_tokens import has_literal
-from ._fields import find_alias, find_hint, find_key, is_root_model, list_field_names, match_fields, unwrap
-from ._unions import Config, is_union, list_candidates
+from .._fields import find_alias, find_hint, find_key, is_root_model, list_field_names, match_fields, unwrap
+from .._unions import Config, is_union, list_candidates
+from .tokens import has_literal
 
 
 def list_plain_secrets(kind: Any, properties: dict[str, object]) -> list[str]:

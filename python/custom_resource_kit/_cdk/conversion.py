@@ -7,9 +7,9 @@ import enum
 from collections.abc import Mapping
 from typing import Any
 
-from ._cdk_spelling import has_spelling, sort_elements, spell_scalar
-from ._fields import is_model, is_root_model, list_accepted_names, list_field_names
-from ._properties import convert_to_json
+from .._fields import is_model, is_root_model, list_accepted_names, list_field_names
+from .._properties import convert_to_json
+from .spelling import has_spelling, sort_elements, spell_scalar
 
 
 class Converter:

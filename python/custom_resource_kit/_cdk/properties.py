@@ -9,14 +9,14 @@ from typing import Any, NamedTuple
 
 from aws_cdk import Aws
 
-from ._cdk_arrival import Arrival, list_arrivals
-from ._cdk_conversion import Converter, list_members, list_property_names
-from ._cdk_defaults import may_differ_in_each_run
-from ._cdk_secrets import list_plain_secrets
-from ._cdk_spelling import hides_token
-from ._cdk_tokens import contains_token, is_jsii_object, is_token
-from ._fields import Renamer, is_model, match_fields
-from ._properties import Parser, convert_to_json, describe_type, is_required
+from .._fields import Renamer, is_model, match_fields
+from .._properties import Parser, convert_to_json, describe_type, is_required
+from .arrival import Arrival, list_arrivals
+from .conversion import Converter, list_members, list_property_names
+from .defaults import may_differ_in_each_run
+from .secrets import list_plain_secrets
+from .spelling import hides_token
+from .tokens import contains_token, is_jsii_object, is_token
 
 _MANGLED_TOKEN = re.compile(r"\$\{(?:token|TOKEN)\[[\w.:-]+\.\d+\]\}")
 """A string token after `lower()` or `upper()`, which the CDK no longer recognizes."""

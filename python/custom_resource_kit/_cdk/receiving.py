@@ -10,8 +10,7 @@ import types
 import typing
 from typing import Any
 
-from ._cdk_tokens import contains_token, is_token
-from ._fields import (
+from .._fields import (
     copy_field_validators,
     find_annotation,
     is_model,
@@ -21,7 +20,8 @@ from ._fields import (
     match_fields,
     unwrap,
 )
-from ._properties import Parser
+from .._properties import Parser
+from .tokens import contains_token, is_token
 
 
 def receive(kind: Any, properties: dict[str, object], keys: list[str]) -> object:

@@ -8,8 +8,8 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from ._cdk_conversion import is_instance, list_members, list_property_names
-from ._fields import is_model
+from .._fields import is_model
+from .conversion import is_instance, list_members, list_property_names
 
 
 def may_differ_in_each_run(instance: Any, name: str) -> bool:

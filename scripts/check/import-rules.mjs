@@ -1,6 +1,8 @@
 /** What each folder may import, for eslint.config.mjs. Of the entries that match a file, only the last one applies. */
 
 const CDK = '^(aws-cdk-lib|constructs)(/|$)';
+/** Matches the index.ts of a folder above, such as `../..`. */
+const ONLY_DOTS = '^[./]+$';
 /** Matches what is in src/, except for these folders. */
 const srcExcept = (...folders) => `(^|/)src(?!/(${folders.join('|')})(/|$))(/|$)`;
 const IN_LAMBDA = [
@@ -17,6 +19,9 @@ const IN_SRC = ['(^|/)\\.\\./(lambda|local|examples)(/|$)', '/advice/'];
 
 /** Each may import those before it. The ready-made resources and `typed` may import them all. */
 const LAYERS = ['private', 'packaging', 'provider', 'resource'];
+
+/** The folders of lambda/runtime. Each may import those before it, and none an entry point. */
+const RUNTIME_LAYERS = ['types', 'things', 'process', 'methods', 'update', 'request', 'define'];
 
 /** The folders of local/check. Each may import those before it. */
 const CHECK_LAYERS = ['model', 'subjects', 'values', 'failures', 'report', 'observe', 'play', 'rules', 'stack'];
@@ -57,8 +62,17 @@ function limitLambda() {
     ),
   );
 
+  const rule = 'Functions import only the parts of src/ that do not need aws-cdk-lib.';
+  const order = `Imports in lambda/runtime point down this list: ${[...RUNTIME_LAYERS].reverse().join(', ')}.`;
+  const runtimeLayers = RUNTIME_LAYERS.map((layer, index) => {
+    const above = [...RUNTIME_LAYERS.slice(index + 1), 'runtime', 'index', 'ready-made'];
+    const patterns = [...IN_LAMBDA, climbTo(...above), ONLY_DOTS];
+    return forbidImports(`lambda/runtime/${layer}`, patterns, `${order} Move the helper down. ${rule}`);
+  });
+
   return [
-    forbidImports('lambda', IN_LAMBDA, 'Functions import only the parts of src/ that do not need aws-cdk-lib.'),
+    forbidImports('lambda', IN_LAMBDA, rule),
+    ...runtimeLayers,
     forbidImports(
       'lambda/shared',
       [...IN_LAMBDA, '\\.\\./(runtime|responder|aws-call|deploy-task|database|s3|router)(/|$)'],

@@ -7,6 +7,6 @@ export function checkNodeVersion(version: string = process.version): void {
   if (major > MIN_VERSION.major || (major === MIN_VERSION.major && minor >= MIN_VERSION.minor)) return;
   throw new Error(
     `The runtime of cdk-custom-resource-kit requires Node.js ${MIN_VERSION.major}.${MIN_VERSION.minor} or later, ` +
-      `but got ${version}. In Lambda, choose nodejs22.x or nodejs24.x.`,
+      `but got ${version}. In Lambda, choose nodejs24.x or later.`,
   );
 }

@@ -3,7 +3,7 @@ import { checkNodeVersion } from '../../../lambda/shared/node-version';
 test.each(['v16.20.2', 'v18.20.8', 'v20.15.1'])('Node.js %s is rejected, with the versions that work', (version) => {
   expect(() => checkNodeVersion(version)).toThrow(
     new Error(
-      `The runtime of cdk-custom-resource-kit requires Node.js 20.16 or later, but got ${version}. In Lambda, choose nodejs22.x or nodejs24.x.`,
+      `The runtime of cdk-custom-resource-kit requires Node.js 20.16 or later, but got ${version}. In Lambda, choose nodejs24.x or later.`,
     ),
   );
 });

@@ -91,21 +91,22 @@ export class Account {
 
   /** Creates or updates the stack, and waits for the operation to finish. */
   async deploy(name: string, template: string, options: DeployOptions = {}): Promise<cfn.Stack> {
-    const exists = (await this.stack(name)) !== undefined;
+    const before = await this.stack(name);
     this.stopped.throwIfAborted();
     const settings = { StackName: name, TemplateBody: template, ...toDeploymentMode(options), Tags: [TAG] };
     const input: cfn.CreateStackInput & cfn.UpdateStackInput = { ...settings, Capabilities: ['CAPABILITY_IAM'] };
-    const command = exists ? new cfn.UpdateStackCommand(input) : new cfn.CreateStackCommand(input);
+    const command = before ? new cfn.UpdateStackCommand(input) : new cfn.CreateStackCommand(input);
     await this.cloudFormation.send(command);
-    const stack = await this.waitUntilSettled(name, this.stopped);
+    const stack = await this.waitForResult(name, before, this.stopped);
     if (stack === undefined) throw new Error(`The stack ${name} was deleted during the deployment.`);
     return stack;
   }
 
   /** @returns the stack's status afterwards */
   async continueRollback(name: string, ResourcesToSkip: string[]): Promise<string | undefined> {
+    const before = await this.stack(name);
     await this.cloudFormation.send(new cfn.ContinueUpdateRollbackCommand({ StackName: name, ResourcesToSkip }));
-    return (await this.waitUntilSettled(name, this.stopped))?.StackStatus;
+    return (await this.waitForResult(name, before, this.stopped))?.StackStatus;
   }
 
   /** Deploys one small stack in express mode, once, because an emulator may ignore the mode. */
@@ -172,11 +173,23 @@ export class Account {
    * @throws if the stack remains
    */
   async deleteStack(name: string, options: Omit<cfn.DeleteStackInput, 'StackName'> = {}): Promise<void> {
-    if ((await this.waitUntilSettled(name)) === undefined) return;
+    const before = await this.waitUntilSettled(name);
+    if (before === undefined) return;
     await this.cloudFormation.send(new cfn.DeleteStackCommand({ StackName: name, ...options }));
-    const left = await this.waitUntilSettled(name);
+    const left = await this.waitForResult(name, before);
     if (left !== undefined) {
       throw new Error(`delete: The stack ended in ${left.StackStatus}. ${left.StackStatusReason ?? ''}`);
+    }
+  }
+
+  /**
+   * Waits until an operation shows, and has finished. DescribeStacks can still return the stack as it was before. An
+   * operation that fails as the last one did may never show, so in the end the same stack counts as its result.
+   */
+  private async waitForResult(name: string, before?: cfn.Stack, signal?: AbortSignal): Promise<cfn.Stack | undefined> {
+    for (let polls = 1; ; polls++) {
+      const stack = await this.waitUntilSettled(name, signal);
+      if (describeState(stack) !== describeState(before) || polls === MAX_POLLS) return stack;
     }
   }
 
@@ -191,4 +204,9 @@ export class Account {
       if (Date.now() > deadline) throw new Error(`${name} is still in ${stack.StackStatus} after ${minutes} minutes.`);
     }
   }
+}
+
+/** Two updates in a row end in the same status, so only the time shows the second. */
+function describeState(stack: cfn.Stack | undefined): string {
+  return JSON.stringify([stack?.StackStatus, stack?.LastUpdatedTime]);
 }

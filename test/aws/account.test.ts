@@ -1,0 +1,68 @@
+/** DescribeStacks can return a stack as it was before the request that has just been accepted. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { Account, useOnly } from './account';
+import { getPort } from '../support/port';
+
+/** A stack's status, and the day of its last update. Undefined if it does not exist. */
+type State = readonly [status: string, day: number] | undefined;
+
+const MISSING =
+  '<ErrorResponse><Error><Code>ValidationError</Code><Message>Stack does not exist</Message></Error></ErrorResponse>';
+
+/** An account whose DescribeStacks returns these states in turn, and which accepts every other request. */
+async function withStates<Result>(
+  states: readonly State[],
+  work: (account: Account) => Promise<Result>,
+): Promise<Result> {
+  const remaining = [...states];
+  const server = createServer(async (request, response) => {
+    const action = new URLSearchParams(await text(request)).get('Action');
+    if (action !== 'DescribeStacks') return response.end(`<${action}Response><${action}Result/></${action}Response>`);
+
+    const state = remaining.shift();
+    if (state === undefined) return response.writeHead(400).end(MISSING);
+    const stack = `<StackStatus>${state[0]}</StackStatus><LastUpdatedTime>2027-01-0${state[1]}T00:00:00Z</LastUpdatedTime>`;
+    const result = `<DescribeStacksResult><Stacks><member>${stack}</member></Stacks></DescribeStacksResult>`;
+    return response.end(`<DescribeStacksResponse>${result}</DescribeStacksResponse>`);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+
+  const environment = jest.replaceProperty(process, 'env', { ...process.env });
+  useOnly(`http://127.0.0.1:${getPort(server)}`);
+  try {
+    return await work(new Account(new AbortController().signal));
+  } finally {
+    environment.restore();
+    server.close().closeAllConnections();
+  }
+}
+
+const UPDATED: State = ['UPDATE_COMPLETE', 1];
+
+test.each<[string, State[], State]>([
+  ['a creation', [undefined, undefined], ['CREATE_COMPLETE', 1]],
+  ['an update that fails', [UPDATED, UPDATED], ['UPDATE_ROLLBACK_COMPLETE', 2]],
+  ['an update that ends as the last one did', [UPDATED, UPDATED], ['UPDATE_COMPLETE', 2]],
+  ['an update that had already shown', [UPDATED, ['UPDATE_IN_PROGRESS', 2], UPDATED], ['UPDATE_COMPLETE', 2]],
+])('a stale status is not the result of %s', async (_operation, earlier, result) => {
+  const stack = await withStates([...earlier, result], async (account) => account.deploy('shop', '{}'));
+
+  expect([stack.StackStatus, stack.LastUpdatedTime?.getUTCDate()]).toEqual(result);
+});
+
+test('a stale status is not the result of a continued rollback', async () => {
+  const stuck: State = ['UPDATE_ROLLBACK_FAILED', 1];
+  const states: State[] = [stuck, stuck, ['UPDATE_ROLLBACK_COMPLETE', 1]];
+
+  const status = await withStates(states, async (account) => account.continueRollback('shop', []));
+
+  expect(status).toBe('UPDATE_ROLLBACK_COMPLETE');
+});
+
+test('a stale status does not fail a deletion', async () => {
+  const deleted = withStates([UPDATED, UPDATED, undefined], async (account) => account.deleteStack('shop'));
+
+  await expect(deleted).resolves.toBeUndefined();
+});

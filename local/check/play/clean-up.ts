@@ -54,15 +54,7 @@ export class CleanUp {
   async run(entries: readonly Entry[], suspects: readonly Suspect[], failures: readonly Failure[]): Promise<void> {
     const { scenario, context } = this;
 
-    const reasons = new Map<Entry, string | undefined>();
-    for (const entry of [...entries].reverse()) {
-      const { thing, history, isLive, isOurs } = entry;
-      // A handler that goes by the properties would delete an existing thing, even with the ID of a failed Create.
-      if (context.cleared.has(history[0])) {
-        const reason = isLive ? (await scenario.delete(thing)).reason : undefined;
-        if (isOurs) reasons.set(entry, reason);
-      } else if (isOurs) context.findings.addLeftover(quote(thing), SPARED);
-    }
+    const reasons = await this.deleteEntries(entries);
 
     for (const failure of failures) this.noteFailure(failure);
     const steps = [...scenario.steps];
@@ -71,15 +63,52 @@ export class CleanUp {
     await context.earlier?.lookAgain(requested, steps);
 
     for (const [entry, reason] of reasons) await this.verify(entry, reason, steps);
-    for (const thing of suspects) {
-      const deleted = (await scenario.remains(thing, thing.seenBy)) === true ? await scenario.delete(thing) : undefined;
-      if (deleted && (await scenario.remains(thing, thing.seenBy))) {
-        await this.leave(thing, deleted.reason, `The thing of ${describeExample(thing.example)}`);
-      }
-    }
+    for (const suspect of suspects) await this.deleteSuspect(suspect);
 
     // Without visibility, only a Delete that succeeded suggests that the next scenario starts clean.
-    if (!scenario.hasDeleted) for (const { thing } of reasons.keys()) context.unclean.add(thing.example);
+    if (scenario.hasDeleted) return;
+    for (const { thing } of reasons.keys()) context.unclean.add(thing.example);
+  }
+
+  /**
+   * Deletes the things, newest first. One is *cleared* if it cannot have existed before the check (existing.ts).
+   *
+   * | cleared | `isOurs` | gets a Delete | afterwards                                           |
+   * |---------|----------|---------------|------------------------------------------------------|
+   * | no      | yes      | no            | it is reported as a leftover                         |
+   * | no      | no       | no            | nothing                                              |
+   * | yes     | yes      | if `isLive`   | `verify` looks for it                                |
+   * | yes     | no       | if `isLive`   | nothing, because the ID may be that of another owner |
+   *
+   * @returns the things to verify, each with the reason if its Delete has failed
+   */
+  private async deleteEntries(entries: readonly Entry[]): Promise<Map<Entry, string | undefined>> {
+    const { cleared, findings } = this.context;
+    const reasons = new Map<Entry, string | undefined>();
+
+    for (const entry of [...entries].reverse()) {
+      const { thing, history, isLive, isOurs } = entry;
+      // A handler that goes by the properties would delete an existing thing, even with the ID of a failed Create.
+      if (!cleared.has(history[0])) {
+        if (isOurs) findings.addLeftover(quote(thing), SPARED);
+        continue;
+      }
+
+      const deleted = isLive ? await this.scenario.delete(thing) : undefined;
+      if (isOurs) reasons.set(entry, deleted?.reason);
+    }
+
+    return reasons;
+  }
+
+  /** A suspect gets a Delete only if the check sees it. */
+  private async deleteSuspect(thing: Suspect): Promise<void> {
+    const { scenario } = this;
+    if (!(await scenario.remains(thing, thing.seenBy))) return;
+
+    const { reason } = await scenario.delete(thing);
+    if (!(await scenario.remains(thing, thing.seenBy))) return;
+    await this.leave(thing, reason, `The thing of ${describeExample(thing.example)}`);
   }
 
   /** Even `observe` shows only the thing, and not what an earlier step of the request has created beside it. */
@@ -98,24 +127,38 @@ export class CleanUp {
     findings.addCaveat(`${failed} may have left that thing, or a part of it.${id} ${outcome}`);
   }
 
+  /**
+   * Looks for a thing after its Delete.
+   *
+   * | the thing      | the check                                                                   |
+   * |----------------|-----------------------------------------------------------------------------|
+   * | cannot be seen | reports a possible leftover if the Delete has failed                        |
+   * | is gone        | reports nothing                                                             |
+   * | remains        | reports a violation, deletes it again, and reports a leftover if that fails |
+   *
+   * Unless it is a leftover, the things of its earlier examples are deleted next.
+   */
   private async verify({ thing, history }: Entry, reason: string | undefined, steps: readonly string[]): Promise<void> {
     const { scenario } = this;
     const { findings } = this.context;
+    const examples = new Set(history);
 
     const isThere = await scenario.remains(thing);
     if (isThere === undefined && reason !== undefined) findings.addPossibleLeftover(quote(thing), reason);
 
     if (isThere === true) {
-      const cause = new Set(history).size > 1 ? 'missed-after-update' : reason ? 'delete-fails' : 'kept-by-delete';
+      const cause = examples.size > 1 ? 'missed-after-update' : reason ? 'delete-fails' : 'kept-by-delete';
+      // If the environment lacks something, the handler is not at fault.
       if (findGap(reason ?? '') === undefined) {
         findings.addViolation('delete', new Violation(cause, `The thing ${quote(thing)} still exists.`, steps));
       }
+
       // A handler that goes by the properties may still find the thing by those that it was created with.
       await scenario.delete({ ...thing, example: history[0] });
+      if (await scenario.remains(thing)) return this.leave(thing, reason);
     }
 
-    if (isThere === true && (await scenario.remains(thing))) await this.leave(thing, reason);
-    else for (const example of new Set(history)) await this.deleteEarlier(thing, example);
+    for (const example of examples) await this.deleteEarlier(thing, example);
   }
 
   /** A handler that goes by the properties may have one thing for each example, all under the same ID. */

@@ -1,20 +1,30 @@
-/** Calls the handler's `create` during an Update: for a replacement, or for a thing that is gone. */
-import { readThing } from './lookups';
-import { describeMissingThing, describeRespelledName } from './reasons';
+/** Calls the handler's `create` during an Update, for a replacement. */
+import { describeRespelledName } from './reasons';
 import { ignoresSpelling, isRespelled } from './respelled';
 import { isGenerated } from './returned-id';
-import type { Failure, Update } from './update';
+import type { Update } from './update';
 import { IN_A_ROLLBACK } from '../../shared/phrases';
 import type { Response } from '../../shared/protocol/response';
 import { failWith } from '../../shared/reason';
 import { callCreate, type RecordId } from '../methods/create';
 import { nameCreateMethod } from '../methods/definition';
-import { isNamedBy, parsePhysicalId, wasCreatedWith, type Thing } from '../things/thing';
+import type { Stage } from '../process/last-updates';
+import { isNamedBy, wasCreatedWith, type Thing } from '../things/thing';
 
-/** @param goneId the ID of an earlier thing that `read` has reported as gone */
+/**
+ * The rollback may delete what an interrupted `create` has left, so the note shows how far that has got:
+ *
+ * | `create`               | the note                                                                |
+ * |------------------------|-------------------------------------------------------------------------|
+ * | is called              | `creating`. If it may adopt an unmarked thing, only from its checkpoint |
+ * | returns another ID     | `replaced`                                                              |
+ * | returns the current ID | is removed: it has changed the thing in place, and so must the rollback |
+ * | throws                 | `create-failed`                                                         |
+ *
+ * @param goneId the ID of an earlier thing that `read` has reported as gone
+ */
 export async function replaceThing(update: Update, goneId: string | undefined): Promise<Response> {
   const { context, strategy, resolved, outcome, current, note, observed } = update;
-  const { signal } = context;
   const isNewByLookup = await strategy.lookBeforeCreate(resolved, { current, goneId, observed });
 
   const atRisk = current && (await ignoresSpelling(update, current)) ? current : undefined;
@@ -26,12 +36,15 @@ export async function replaceThing(update: Update, goneId: string | undefined): 
   };
   const watched = { ...resolved, methodRequest: { ...resolved.methodRequest, owns } };
 
-  // The rollback may delete what an interrupted `create` has left. If that could be an unmarked thing that it has
-  // adopted, the stage waits for a checkpoint.
   const mayAdopt = observed.defaultId?.hasCalledOwns === true;
+  // A method can go on after an interruption, when the rollback may already have read the note.
+  const advance = (stage: Stage, physicalId?: string): void => {
+    if (!context.signal.aborted) note.record(stage, physicalId);
+  };
+
   const recordId: RecordId = (id, isNew) => {
     if (atRisk && hasFoundOwnMark && isRespelled(id, atRisk.id)) failWith(describeRespelledName(id, atRisk));
-    if (mayAdopt && isNew && !signal.aborted) note.record('creating');
+    if (mayAdopt && isNew) advance('creating');
     if (current?.id === id) return keepCurrentId(update, current);
     if (current && isNameOfMovedThing(update, current, id)) rejectSameId(update, id, IN_A_ROLLBACK);
     return outcome.record(id, resolved, { replaced: current, goneId, isNew: isNewByLookup(id) ?? isNew });
@@ -40,12 +53,11 @@ export async function replaceThing(update: Update, goneId: string | undefined): 
   if (!mayAdopt) note.record('creating');
   try {
     const response = await callCreate({ ...update, resolved: watched }, recordId);
-    // If the ID stays, `create` has changed the thing in place, and has to do so again in a rollback.
     if (response.PhysicalResourceId === current?.physicalId) context.lastUpdates.forget(context.request);
-    else if (!signal.aborted) note.record('replaced', response.PhysicalResourceId);
+    else advance('replaced', response.PhysicalResourceId);
     return response;
   } catch (error) {
-    if (!signal.aborted) note.record('create-failed');
+    advance('create-failed');
     throw error;
   }
 }
@@ -80,35 +92,4 @@ function isNameOfMovedThing({ resolved, observed }: Update, current: Thing, id: 
 function rejectSameId({ context, strategy, resolved }: Update, id: string, ...advice: readonly string[]): never {
   const problem = `${nameCreateMethod(context.definition)} returned "${id}", the ID of the thing to be replaced.`;
   failWith([problem, strategy.describeSameIdFix(id, resolved.differences), ...advice].join(' '));
-}
-
-export async function recreateThing(update: Update, allowsNewId: boolean, failure?: Failure): Promise<Response> {
-  const { context, resolved, outcome, current, note } = update;
-  if (resolved.validationError !== undefined) failWith(resolved.validationError);
-
-  let hasSameId = false;
-  const recordId: RecordId = (id, isNew) => {
-    hasSameId = current?.id === id;
-    if (current && hasSameId) return current.physicalId;
-    if (allowsNewId) return outcome.record(id, resolved, { isNew });
-    // It is not deleted: a `delete` that goes by name could hit the original, if that still exists.
-    const method = nameCreateMethod(context.definition);
-    failWith(`${describeMissingThing(current)} ${method} returned another ID, "${id}", which may be orphaned.`);
-  };
-
-  const response = await callCreate(update, recordId).catch((error: unknown) => {
-    if (!hasSameId) throw error;
-    // Not even a checkpoint deletes it, because `read` may have been wrong, and this the original thing.
-    const fix = 'If it is, delete it before you deploy again';
-    throw new Error(`"${current?.id}" was missing, and may now be half created. ${fix}`, { cause: error });
-  });
-  note.record('updating');
-
-  // If `read` does not find the new thing either, the old one was never missing, and `update` has failed.
-  const request = { ...resolved.methodRequest, physicalResourceId: parsePhysicalId(response.PhysicalResourceId).id };
-  if (response.Status === 'SUCCESS' && !(await readThing(update, request, failure))) throw failure?.error;
-
-  note.record('updated');
-  context.log.warn(`"${current?.id}" was gone, and has been created again.`, { ...failure });
-  return response;
 }

@@ -14,12 +14,12 @@ import { isNamedBy, wasCreatedWith, type Thing } from '../things/thing';
 /**
  * The rollback may delete what an interrupted `create` has left, so the note shows how far that has got:
  *
- * | `create`               | the note                                                                |
- * |------------------------|-------------------------------------------------------------------------|
- * | is called              | `creating`. If it may adopt an unmarked thing, only from its checkpoint |
- * | returns another ID     | `replaced`                                                              |
- * | returns the current ID | is removed: it has changed the thing in place, and so must the rollback |
- * | throws                 | `create-failed`                                                         |
+ * | `create`                          | the note                                                                |
+ * |-----------------------------------|-------------------------------------------------------------------------|
+ * | is called                         | `creating`. If it may adopt an unmarked thing, only from its checkpoint |
+ * | throws, or its result is rejected | `create-failed`                                                         |
+ * | succeeds with the current ID      | is removed: it has changed the thing in place, and so must the rollback |
+ * | succeeds with another ID          | `replaced`                                                              |
  *
  * @param goneId the ID of an earlier thing that `read` has reported as gone
  */

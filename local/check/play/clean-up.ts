@@ -71,7 +71,7 @@ export class CleanUp {
   }
 
   /**
-   * Deletes the things, newest first. One is *cleared* if it cannot have existed before the check (existing.ts).
+   * Deletes the things, newest first. The table in existing.ts shows which are *cleared* for that.
    *
    * | cleared | `isOurs` | gets a Delete | afterwards                                           |
    * |---------|----------|---------------|------------------------------------------------------|
@@ -130,11 +130,12 @@ export class CleanUp {
   /**
    * Looks for a thing after its Delete.
    *
-   * | the thing      | the check                                                                   |
-   * |----------------|-----------------------------------------------------------------------------|
-   * | cannot be seen | reports a possible leftover if the Delete has failed                        |
-   * | is gone        | reports nothing                                                             |
-   * | remains        | reports a violation, deletes it again, and reports a leftover if that fails |
+   * | the thing      | the check                                                                       |
+   * |----------------|---------------------------------------------------------------------------------|
+   * | cannot be seen | reports a possible leftover if the Delete has failed                            |
+   * | is gone        | reports nothing                                                                 |
+   * | remains        | reports a violation, unless the environment has caused it, and deletes it again |
+   * | still remains  | also reports a leftover                                                         |
    *
    * Unless it is a leftover, the things of its earlier examples are deleted next.
    */
@@ -148,7 +149,6 @@ export class CleanUp {
 
     if (isThere === true) {
       const cause = examples.size > 1 ? 'missed-after-update' : reason ? 'delete-fails' : 'kept-by-delete';
-      // If the environment lacks something, the handler is not at fault.
       if (findGap(reason ?? '') === undefined) {
         findings.addViolation('delete', new Violation(cause, `The thing ${quote(thing)} still exists.`, steps));
       }

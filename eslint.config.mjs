@@ -36,6 +36,11 @@ const OBJECT_CAST = {
     'Object(x) is a cast to any. Narrow the value, or read it through toRecord (lambda/shared/values.ts). In src/, and for a list or a function, use toMembers (src/contract/values.ts).',
 };
 
+const INLINE_IMPORT = {
+  selector: 'TSImportType, ImportExpression',
+  message: "Use an import statement, because the rules for the runtime's folders see only those.",
+};
+
 const ANNOTATIONS = ['addWarning', 'addWarningV2', 'addInfo', 'addInfoV2'].map((property) => ({
   property,
   message: 'Add a row to src/private/warnings.ts, and call its function.',
@@ -80,6 +85,7 @@ export default [
     },
   },
   ...IMPORT_RULES,
+  { files: ['lambda/runtime/**/*.ts'], rules: { 'no-restricted-syntax': ['error', OBJECT_CAST, INLINE_IMPORT] } },
   {
     files: ['src/**/*.ts'],
     ignores: ['src/private/warnings.ts'],

@@ -1,6 +1,6 @@
 /** The lint rules that hold the layout's import directions. A pattern that ESLint misreads would reject nothing. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 
@@ -111,4 +111,12 @@ test('the linter rejects each import against the layout, and no other', () => {
         filePath.endsWith(file) && messages.some(({ ruleId }) => ruleId === 'no-restricted-imports'),
     );
   expect(IMPORTS.map(([folder, specifier], index) => [folder, specifier, isAllowed(files[index])])).toEqual(IMPORTS);
+});
+
+test('the runtime has only its entry points, and the folders whose order the linter holds', () => {
+  const folders = ['define', 'request', 'update', 'methods', 'process', 'things', 'types'];
+
+  const names = readdirSync(path.join(ROOT, 'lambda/runtime')).filter((name) => !name.startsWith('.'));
+
+  expect(names.sort()).toEqual([...folders, 'index.ts', 'ready-made.ts'].sort());
 });

@@ -11,7 +11,7 @@ type State = readonly [status: string, day: number] | undefined;
 const MISSING =
   '<ErrorResponse><Error><Code>ValidationError</Code><Message>Stack does not exist</Message></Error></ErrorResponse>';
 
-/** An account whose DescribeStacks returns these states in turn, and which accepts every other request. */
+/** An account whose DescribeStacks returns these states and then stays at the last, and which accepts every other request. */
 async function withStates<Result>(
   states: readonly State[],
   work: (account: Account) => Promise<Result>,
@@ -21,7 +21,7 @@ async function withStates<Result>(
     const action = new URLSearchParams(await text(request)).get('Action');
     if (action !== 'DescribeStacks') return response.end(`<${action}Response><${action}Result/></${action}Response>`);
 
-    const state = remaining.shift();
+    const state = remaining.length > 1 ? remaining.shift() : remaining[0];
     if (state === undefined) return response.writeHead(400).end(MISSING);
     const stack = `<StackStatus>${state[0]}</StackStatus><LastUpdatedTime>2027-01-0${state[1]}T00:00:00Z</LastUpdatedTime>`;
     const result = `<DescribeStacksResult><Stacks><member>${stack}</member></Stacks></DescribeStacksResult>`;
@@ -32,7 +32,7 @@ async function withStates<Result>(
   const environment = jest.replaceProperty(process, 'env', { ...process.env });
   useOnly(`http://127.0.0.1:${getPort(server)}`);
   try {
-    return await work(new Account(new AbortController().signal));
+    return await work(Object.assign(new Account(new AbortController().signal), { pauseMs: 1 }));
   } finally {
     environment.restore();
     server.close().closeAllConnections();
@@ -45,6 +45,7 @@ test.each<[string, State[], State]>([
   ['a creation', [undefined, undefined], ['CREATE_COMPLETE', 1]],
   ['an update that fails', [UPDATED, UPDATED], ['UPDATE_ROLLBACK_COMPLETE', 2]],
   ['an update that ends as the last one did', [UPDATED, UPDATED], ['UPDATE_COMPLETE', 2]],
+  ['an update after a stale status', [['UPDATE_IN_PROGRESS', 1], UPDATED], ['UPDATE_ROLLBACK_COMPLETE', 2]],
   ['an update that had already shown', [UPDATED, ['UPDATE_IN_PROGRESS', 2], UPDATED], ['UPDATE_COMPLETE', 2]],
 ])('a stale status is not the result of %s', async (_operation, earlier, result) => {
   const stack = await withStates([...earlier, result], async (account) => account.deploy('shop', '{}'));
@@ -52,9 +53,23 @@ test.each<[string, State[], State]>([
   expect([stack.StackStatus, stack.LastUpdatedTime?.getUTCDate()]).toEqual(result);
 });
 
+test('an update that never shows fails', async () => {
+  const deployed = withStates([UPDATED], async (account) => account.deploy('shop', '{}'));
+
+  await expect(deployed).rejects.toThrow('Gave up waiting for the update of shop to show.');
+});
+
+test('a rollback that fails again is reported', async () => {
+  const states: State[] = [['UPDATE_ROLLBACK_FAILED', 1]];
+
+  const status = await withStates(states, async (account) => account.continueRollback('shop', []));
+
+  expect(status).toBe('UPDATE_ROLLBACK_FAILED');
+});
+
 test('a stale status is not the result of a continued rollback', async () => {
   const stuck: State = ['UPDATE_ROLLBACK_FAILED', 1];
-  const states: State[] = [stuck, stuck, ['UPDATE_ROLLBACK_COMPLETE', 1]];
+  const states: State[] = [stuck, ['UPDATE_ROLLBACK_COMPLETE', 1]];
 
   const status = await withStates(states, async (account) => account.continueRollback('shop', []));
 

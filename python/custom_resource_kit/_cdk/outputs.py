@@ -1,4 +1,4 @@
-"""Reads the outputs of a construct from its handler's class. Only cdk.py imports this file."""
+"""Reads the outputs of a construct from its handler's class."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Converts a construct's arguments to the properties in its template, and validates them. Only cdk.py imports this."""
+"""Converts a construct's arguments to the properties in its template, and validates them."""
 
 from __future__ import annotations
 

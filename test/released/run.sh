@@ -75,6 +75,8 @@ fi
 
 "$root/scripts/install.mjs" scripts/tools
 check 'the programs compile' "$bin/tsc" --project .
+check "the paths in libraries' declarations resolve" "$bin/tsc" --ignoreConfig --noEmit --strict --skipDefaultLibCheck \
+  --module commonjs --moduleResolution node10 --ignoreDeprecations 6.0 node10-library.d.ts
 check "the TypeScript API and users' implementations" "${tsx[@]}" compare-api.ts "$root/api" "$kit/.jsii" */api
 check 'the jsii API, which all languages share' node diff-jsii.cjs "$root/scripts/tools" "$kit" */api
 for folder in */api; do

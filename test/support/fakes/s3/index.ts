@@ -11,6 +11,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { text } from 'node:stream/consumers';
 import { rejectNothing, sendError, sendXml, type S3Error } from './errors';
 import { Counter, SLOW_DOWN, type Faults } from './faults';
+import { History } from './history';
 import {
   computeEtag,
   EMPTY_PAGE,
@@ -68,6 +69,8 @@ export class FakeS3 {
   readonly objects = new ObjectStore();
   /** The tags, policy and object versions that every bucket name leads to. */
   readonly bucket: VersionedBucket;
+  /** If it has versions, it takes the place of those in `bucket`. */
+  readonly history = new History(this);
   /** The method and path of every request for objects, in order. */
   readonly requests: string[] = [];
   /** Returns the error, if any, for an entry of `requests`. */
@@ -116,8 +119,9 @@ export class FakeS3 {
       return sendError(response, SLOW_DOWN);
     }
 
+    const key = name.replace(/^[^/]*\/?/, '');
+    if (this.history.serves(parameters)) return this.history.respond(key, parameters, response);
     if (operation !== undefined) {
-      const key = name.replace(/^[^/]*\/?/, '');
       return this.bucket.respond({ operation, key, parameters, body: await text(request) }, response);
     }
 

@@ -226,11 +226,17 @@ describe('a thing in another place', () => {
     expect(await update(at(role('222222222222', 'other')))).toMatchObject({ status: 'SUCCESS', changes: [] });
   });
 
-  test('may be the same thing if an ARN names it, so it is not replaced', async () => {
-    const arn = 'arn:aws:secretsmanager:eu-west-1:333333333333:secret:db';
-    const update = await deployed(at({}, arn));
+  test.each([
+    ['an ARN', 'arn:aws:secretsmanager:eu-west-1:333333333333:secret:db'],
+    ['an ARN without an account', 'arn:aws:route53:::hostedzone/Z1'],
+    ['a URL', 'https://shop.example/db'],
+    ['an account ID', '333333333333'],
+    ['a short ID of EC2', 'subnet-0123abcd'],
+    ['a long ID of EC2', 'subnet-0123456789abcdef0'],
+  ])('may be the same thing if %s names it, so it is not replaced', async (_kind, name) => {
+    const update = await deployed(at({}, name));
 
-    expect(await update(at(role('222222222222'), arn))).toMatchObject({
+    expect(await update(at(role('222222222222'), name))).toMatchObject({
       status: 'rollback SUCCESS',
       changes: [],
       reason: expect.stringContaining(
@@ -238,6 +244,23 @@ describe('a thing in another place', () => {
       ),
     });
   });
+
+  test.each([{ region: 'sa-east-1' }, role('222222222222')])(
+    'is the same object in S3 with %j, because the name of its bucket is global',
+    async (place) => {
+      const parameters = { Bucket: 'shop', Key: 'config' };
+      const object = (more: Partial<AwsChangeCall>): AwsCallProps => ({
+        onUpdate: { service: 'S3', action: 'putObject', parameters: { ...parameters, Body: 'a' }, ...more },
+        onDelete: { service: 'S3', action: 'deleteObject', parameters, ...more },
+      });
+      const update = await deployed(object({}));
+
+      expect(await update(object(place))).toMatchObject({
+        status: 'SUCCESS',
+        changes: [expect.stringMatching(/^PUT /)],
+      });
+    },
+  );
 
   test('is the same thing in a global service', async () => {
     const alias = (region: string): AwsCallProps => ({

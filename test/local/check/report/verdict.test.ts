@@ -55,6 +55,20 @@ describe('a handler is unchecked, and checkHandler rejects,', () => {
     expect((await check(handler, options)).verdict).toBe('no-bug');
   });
 
+  test('if its thing may have existed before the check, although nothing has failed', async () => {
+    // No property has this ID, so the check cannot look for the thing before it is created.
+    const handler = createPlainHandler(({ RequestType, ResourceProperties: { days } }) => {
+      if (RequestType === 'Delete') things.delete('thing-1');
+      else things.set('thing-1', { days });
+      return { PhysicalResourceId: 'thing-1' };
+    });
+
+    const result = await check(handler, { examples: DAYS, observe: (id: string) => things.get(id) });
+
+    expect(result).toMatchObject({ verdict: 'unchecked', broken: [], obstacles: [] });
+    expect(result.passed).not.toContain('create');
+  });
+
   test('if its Create stops halfway, and the Delete of its rollback lacks the same table', async () => {
     const handler = createHandler(({ RequestType }) => {
       if (RequestType === 'Create') things.set('orders', {});

@@ -5,6 +5,7 @@ import { useSimulatedAws } from './support';
 import { createHandler } from '../../../lambda/router/handler';
 import { LocalResource } from '../../../local';
 import { escapeXml } from '../../../local/store/s3-error';
+import { computeDefaultId, extractFingerprint } from '../../../src/wire/default-id';
 import { encodePropertyTypes } from '../../../src/wire/property-types';
 import type { SimulatedAws } from '../../support/fakes/simulated-aws';
 
@@ -39,6 +40,7 @@ async function deleteResource(surroundings: Surroundings, own: object = OWN) {
     member: [
       { ParameterKey: 'Name', ParameterValue: 'db' },
       { ParameterKey: 'List', ParameterValue: 'prod,db' },
+      { ParameterKey: 'Hidden', ParameterValue: '****' },
       { ParameterKey: 'FromSsm', ParameterValue: '/name', ResolvedValue: 'db' },
     ],
   };
@@ -100,6 +102,33 @@ test.each<[string, object]>([
   ['other error handling', { delete: remove('db', { ignoreErrorCodesMatching: 'NotFound', waitFor: remove({}) }) }],
 ])('the same request with %s holds the thing', async (_, other) => {
   expect(await deleteResource({ other })).toMatchObject(SKIPPED);
+});
+
+test.each([
+  ['AWS::AccountId', '123456789012'],
+  ['AWS::Partition', 'aws'],
+  ['AWS::StackName', 'LocalStack'],
+  ['AWS::URLSuffix', 'amazonaws.com'],
+])('the same request with %s holds the thing', async (Ref, value) => {
+  const other = { delete: remove(join('db-', { Ref })) };
+
+  expect(await deleteResource({ other }, { delete: remove(`db-${value}`) })).toMatchObject(SKIPPED);
+});
+
+test.each([
+  ['an attribute', { 'Fn::GetAtt': ['Secret', 'Name'] }],
+  ['a character that GetTemplate garbles', 'gr?n'],
+])('a resource whose ID shows the same identity holds the thing, although that has %s', async (_, name) => {
+  const own = { identity: ['grün'], delete: remove('prod/grün') };
+  const other = { identity: [name], delete: remove(join('prod/', name)) };
+  const ListStackResources = (): Response => {
+    const resource = { stackId: aws.calls.at(-1)?.parameters.StackName, logicalId: 'Other' };
+    const id = computeDefaultId(resource, { 0: 'grün', region: 'us-east-1', account: '123456789012' });
+    const member = { LogicalResourceId: 'Other', PhysicalResourceId: `db~~${extractFingerprint(id)}` };
+    return { StackResourceSummaries: { member } };
+  };
+
+  expect(await deleteResource({ other, failures: { ListStackResources } }, own)).toMatchObject(SKIPPED);
 });
 
 test('numbers, booleans, null and the idempotency token count as they are sent', async () => {

@@ -189,6 +189,21 @@ describe('a call is retried', () => {
     expect(aws.calls.length).toBe(32);
   });
 
+  test.each([
+    [false, true],
+    [true, false],
+  ])('in an update with noEcho: %s, by polls, whose results Step Functions stores: %s', async (noEcho, isPolled) => {
+    const resource = aResource();
+    const update = { ...secret('RotateSecret'), retryErrorCodesMatching: 'InvalidRequest' };
+    const properties = { update, outputPaths: ['VersionId'], noEcho };
+    succeeded(await resource.create({ ...properties, rerunOn: ['1'] }));
+    aws.respond = failing(1, 'InvalidRequestException');
+
+    const { logs } = succeeded(await resource.update({ ...properties, rerunOn: ['2'] }));
+
+    expect(logs.some(({ message }) => message === 'pending')).toBe(isPolled);
+  });
+
   test('but not after an explicit deny, or for longer than a permission takes to propagate', async () => {
     aws.respond = failing(1, 'AccessDeniedException', 'with an explicit deny in a service control policy');
     const { reason } = await aResource().create({ create: secret('RotateSecret') });
@@ -262,6 +277,27 @@ test('the ID from a response is used by later calls, also inside a string', asyn
   ]);
 });
 
+test('the wait and the lookup after an update refer to the ID that the thing keeps', async () => {
+  aws.respond = () => ({ ARN: 'arn:db' });
+  const resource = aResource();
+  const byId = (action: string) => secret(action, { SecretId: 'PHYSICAL:RESOURCEID:' });
+  const calls = {
+    create: { ...secret('CreateSecret', { Name: 'db' }), physicalResourceIdPath: 'ARN' },
+    update: { ...byId('RotateSecret'), waitFor: { ...byId('DescribeSecret'), path: 'ARN' } },
+    read: { ...byId('GetResourcePolicy'), outputPaths: ['ARN'] },
+  };
+  succeeded(await resource.create({ ...calls, rerunOn: ['1'] }));
+  aws.calls.length = 0;
+
+  succeeded(await resource.update({ ...calls, rerunOn: ['2'] }));
+
+  expect(aws.calls.map(({ action, parameters }) => [action, parameters.SecretId])).toEqual([
+    ['RotateSecret', 'arn:db'],
+    ['DescribeSecret', 'arn:db'],
+    ['GetResourcePolicy', 'arn:db'],
+  ]);
+});
+
 test('a failed update is rolled back by the same call with the old parameters', async () => {
   const resource = aResource();
   succeeded(await resource.create(alias('acme')));
@@ -311,6 +347,37 @@ test('a thing that fails to get ready is deleted', async () => {
 
   expect(created).toMatchObject({ status: 'FAILED', rollback: { status: 'SUCCESS' } });
   expect(aws.actions).toEqual(['CreateSecret', 'DescribeSecret', 'DescribeStacks', 'DeleteSecret']);
+});
+
+test.each([
+  ['with', { delete: secret('DeleteSecret') }, true],
+  ['without', {}, false],
+])(
+  'a creation that fails its expect deletes nothing, and %s onDelete advises deleteUnknown accordingly',
+  async (_name, more, isAdvised) => {
+    aws.respond = () => ({ Name: 'taken' });
+    const create = { ...secret('CreateSecret', { Name: 'db' }), expect: [{ path: 'Name', values: ['db'] }] };
+
+    const { status, reason } = await aResource().create({ create, ...more });
+
+    expect([status, aws.actions]).toEqual(['FAILED', ['CreateSecret']]);
+    expect(reason?.includes('set deleteUnknown')).toBe(isAdvised);
+  },
+);
+
+test.each<[string, object, object, boolean]>([
+  ['runs with deleteUnknown', {}, { deleteUnknown: true }, true],
+  ['is skipped without deleteUnknown', {}, {}, false],
+  ['is skipped if only the response had the ID', { physicalResourceIdPath: 'ARN' }, { deleteUnknown: true }, false],
+])('after an interrupted creation, onDelete %s', async (_name, id, more, isSent) => {
+  const resource = aResource();
+  const create = { ...secret('CreateSecret', { Name: 'db' }), ...id };
+  // CloudFormation generates such an ID if a Create gets no response.
+  await resource.importThing('LocalStack-Resource-1A2B3C4D5E6F', { create, delete: secret('DeleteSecret'), ...more });
+
+  succeeded(await resource.delete());
+
+  expect(aws.actions.includes('DeleteSecret')).toBe(isSent);
 });
 
 test("a role is assumed in the function's own region, and then signs the call", async () => {

@@ -1,5 +1,5 @@
 /** Which Updates replace a thing, judged by the things that exist afterwards. */
-import { App, CfnResource, Stack } from 'aws-cdk-lib';
+import { App, CfnResource, Stack, Token } from 'aws-cdk-lib';
 import {
   AwsCustomResource,
   AwsCustomResourcePolicy,
@@ -389,6 +389,29 @@ describe('with identity', () => {
     stackStatus = 'UPDATE_IN_PROGRESS';
   });
 
+  test('a role in another account replaces the thing', async () => {
+    const define = (place: Partial<AwsChangeCall>): AwsCallProps => ({
+      identity: ['db'],
+      onCreate: call('createSecret', { Name: 'db' }, place),
+      onDelete: call('deleteSecret', { SecretId: 'db' }, place),
+    });
+    const update = await deployed(define({}));
+
+    const moved = await update(define({ assumedRoleArn: 'arn:aws:iam::222222222222:role/deploy' }));
+
+    expect(moved).toMatchObject({ status: 'SUCCESS', things: ['222222222222/eu-west-1/db'] });
+  });
+
+  test('a new name in a token that resolves to a map replaces the thing', async () => {
+    const resource = aResource();
+    const define = (name: string) => aSecret([name], { identity: [Token.asString({ name })] });
+    succeeded(await resource.create(define('blue')));
+
+    succeeded(await resource.update(define('green')));
+
+    expect([...things]).toEqual([own('green')]);
+  });
+
   test('the advice for another number of values works without a rollback', async () => {
     const resource = aResource();
     succeeded(await resource.create(aSecret(['blue'])));
@@ -443,6 +466,21 @@ describe('the log has no warning that does not apply', () => {
     const result = await resource.update(declare('Blue'));
 
     expect([result.rollback?.status, listWarnings(result, result.rollback)]).toEqual(['SUCCESS', []]);
+  });
+
+  test.each([
+    ['no ID', undefined],
+    ['the same ID', PhysicalResourceId.fromResponse('Name')],
+  ])('for an edited onDelete, if onUpdate returns %s', async (_name, physicalResourceId) => {
+    const resource = aResource();
+    const declare = (days: number) =>
+      render({
+        onUpdate: call('updateSecret', { SecretId: 'blue', Description: `${days} days` }, { physicalResourceId }),
+        onDelete: call('deleteSecret', { SecretId: 'blue', RecoveryWindowInDays: days * 2 }),
+      });
+    succeeded(await resource.create(declare(7)));
+
+    expect(listWarnings(succeeded(await resource.update(declare(8))))).toEqual([]);
   });
 
   test('for a new ID of the only call, onCreate', async () => {

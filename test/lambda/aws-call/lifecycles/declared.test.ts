@@ -229,6 +229,11 @@ test.each<[string, Partial<Shape>[], string]>([
     'rolled back | | blue=small',
   ],
   [
+    'nor does a new name in a list of things that keeps another',
+    ['blue', 'green'].map((name) => ({ family: 'tags', names: [name, 'shared'], props: { identity: [name] } })),
+    'rolled back | | blue=small shared=small',
+  ],
+  [
     'a region that has no endpoint leaves no stack stuck',
     [DECLARE, { region: 'nowhere' }],
     'rolled back | | blue=small',
@@ -249,6 +254,14 @@ test.each<[string, Partial<Shape>[], string]>([
       names: [name],
       props: { identity: [`arn:aws:iam::123456789012:role/${name}`] },
     })),
+    'deployed | CreateSecret DeleteSecret | green=small',
+  ],
+  [
+    'a name that is only the end of a word in the old ARN replaces the thing',
+    [
+      { names: ['evergreen'], props: { identity: ['arn:aws:iam::123456789012:role/evergreen'] } },
+      { ...GREEN, props: { identity: ['green'] } },
+    ],
     'deployed | CreateSecret DeleteSecret | green=small',
   ],
 ])('%s', async (_name, versions, ends) => {

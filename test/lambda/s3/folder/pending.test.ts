@@ -72,6 +72,19 @@ describe.each([
     expect(site()).toEqual(files(1));
   });
 
+  test('is restored although an Update after its rename could not ask CloudFormation', async () => {
+    await create('Site', 1);
+    await beginDeployment();
+    const renamed = await create('Renamed', 2);
+    stack.status = undefined;
+    expect(await renamed.update(properties(3))).toMatchObject(SUCCESS);
+    stack.status = ROLLING_BACK;
+
+    await renamed.delete(ROLLING_BACK);
+
+    expect(site()).toEqual(files(1));
+  });
+
   test('is deleted with its stack although a rename has failed', async () => {
     const old = await create('Site', 1);
     await beginDeployment();

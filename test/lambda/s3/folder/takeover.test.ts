@@ -64,6 +64,26 @@ test('the backups of a retained folder go when its successor changes or deletes 
   expect(site()).toEqual({});
 });
 
+test('a folder deletes the backup that an interrupted takeover has left', async () => {
+  const folder = await aFolder(OLD);
+  s3.objects.set('site/web/index.html.before-takeover', s3.objects.get('site/web/index.html')!);
+  await folder.update(aRelease(NEW, { keepPrevious: 'false' }));
+
+  expect(site()).toEqual(NEW);
+});
+
+test('a folder takes an unchanged file back, even if its last upload was in parts', async () => {
+  const folder = await aFolder({ 'a.js': 'one' });
+  // A file that keeps its size is uploaded in parts.
+  await folder.update(aRelease({ 'a.js': 'two' }));
+  const other = await aFolder({ 'a.js': 'two' }, {}, 'Other');
+
+  await folder.update(aRelease({ 'a.js': 'two', 'b.js': 'b' }));
+  await other.delete();
+
+  expect(site()).toEqual({ 'a.js': 'two', 'b.js': 'b' });
+});
+
 test.each([
   ['giver', 'taker'],
   ['taker', 'giver'],
@@ -138,6 +158,17 @@ describe('a BucketObject', () => {
     expect(site()['index.html']).toBe('object');
   });
 
+  test('of another stack, which has overwritten a manual edit, inherits no files from the folder', async () => {
+    const folder = await aFolder(OLD);
+    putManually('index.html', 'edited');
+    const StackId = 'arn:aws:cloudformation:eu-west-1:123456789012:stack/other/1';
+    await new Resource('Page', 'Object', { StackId }).create(config('object', { overwrite: 'true' }));
+
+    await folder.delete(CLEANING_UP);
+
+    expect(site()).toEqual({ 'index.html': 'object' });
+  });
+
   test('hands its key to a folder, and gets it back in a rollback', async () => {
     const object = anObject();
     await object.create(config('object'));
@@ -150,15 +181,26 @@ describe('a BucketObject', () => {
     expect(site()).toEqual({});
   });
 
-  test('that is renamed and changed restores the old content in a rollback', async () => {
+  test('that is renamed and changed restores the old content, headers and tags in a rollback', async () => {
     const [old, renamed] = [anObject(), anObject('Renamed')];
-    await old.create(config('old', { cacheControl: 'no-cache' }));
+    await old.create(config('old', { cacheControl: 'no-cache', tags: { team: 'web shop', stage: 'a=b' } }));
     const before = new Map(s3.objects);
     await renamed.create(config('new', { overwrite: 'true' }));
 
     await renamed.delete(ROLLING_BACK);
 
     expect(new Map(s3.objects)).toEqual(before);
+  });
+
+  test('backs up a file that has the checksum of a multipart upload', async () => {
+    await aFolder(OLD);
+    const file = s3.objects.get('site/web/index.html')!;
+    const checksum = { 'x-amz-checksum-sha256': `${'A'.repeat(43)}=-1` };
+    s3.objects.set('site/web/index.html', { ...file, headers: { ...file.headers, ...checksum } });
+
+    expect(await anObject().create(config('object'))).toMatchObject(SUCCESS);
+
+    expect(site()).toMatchObject({ 'index.html.before-takeover': 'old' });
   });
 
   test('that is renamed and changed leaves no backup after the deployment', async () => {

@@ -66,3 +66,17 @@ test('deleteVersions deletes what Object Lock does not protect, and reports when
 
   expect(listRemaining()).toEqual(['marker', 'long', 'short']);
 });
+
+test('after a rename, deleteVersions of the old resource also deletes the versions of its backup', async () => {
+  const renamed = new Resource('Renamed', 'Object');
+  await renamed.create({ ...OBJECT, text: 'new', overwrite: 'true' });
+  s3.history.versions = [
+    aVersion('renamed', { headers: s3.objects.get(`site/${KEY}`)?.headers }),
+    aVersion('old'),
+    aVersion('backup', { key: `${KEY}.before-takeover` }),
+  ];
+
+  expect(await object.delete()).toMatchObject(SUCCESS);
+
+  expect(listRemaining()).toEqual(['renamed']);
+});

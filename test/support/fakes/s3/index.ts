@@ -1,9 +1,9 @@
 /**
  * A fake Amazon S3 for tests, the demo and benchmarks: in memory, over HTTP, with path-style URLs.
  *
- * It stores content types, cache headers and user metadata. It supports `If-Match`, `If-None-Match`, SHA-256 checksums,
- * ranges, listings, copies and multipart uploads. It does not check signatures: test/emulators/ministack covers
- * those. It is consistent and never busy, unless a test switches on its `faults`.
+ * It stores content types, cache headers, tags and user metadata. It supports `If-Match`, `If-None-Match`, SHA-256
+ * checksums, ranges, listings, copies and multipart uploads. It does not check signatures: test/emulators/ministack
+ * covers those. It is consistent and never busy, unless a test switches on its `faults`.
  */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
@@ -16,10 +16,12 @@ import {
   computeEtag,
   EMPTY_PAGE,
   LAST_MODIFIED,
+  listTags,
   ObjectStore,
   readContent,
   readEtag,
   readSize,
+  renderTags,
   toStoredContent,
   type StoredObject,
 } from './objects';
@@ -52,7 +54,7 @@ interface Upload {
   readonly parts: Map<number, Body>;
 }
 
-const STORED_HEADER = /^(?:content-type|content-encoding|content-disposition|cache-control|x-amz-meta-.*)$/;
+const STORED_HEADER = /^(?:content-type|content-encoding|content-disposition|cache-control|x-amz-(?:tagging|meta-.*))$/;
 
 const breakNothing = (): boolean => false;
 
@@ -121,6 +123,9 @@ export class FakeS3 {
 
     const key = name.replace(/^[^/]*\/?/, '');
     if (this.history.serves(parameters)) return this.history.respond(key, parameters, response);
+    if (operation === 'GET tagging' && key !== '') {
+      return sendXml(response, renderTags(listTags(this.objects.get(name))));
+    }
     if (operation !== undefined) {
       return this.bucket.respond({ operation, key, parameters, body: await text(request) }, response);
     }
@@ -198,6 +203,7 @@ export class FakeS3 {
     response.writeHead(range === undefined ? 200 : 206, {
       ...object.headers,
       ...(range !== undefined && { 'content-range': `bytes ${start}-${end - 1}/${size}` }),
+      'x-amz-tagging-count': listTags(object).length,
       'content-length': end - start,
       'last-modified': LAST_MODIFIED.toUTCString(),
       etag: readEtag(object),

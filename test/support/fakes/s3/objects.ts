@@ -8,7 +8,7 @@ export interface StoredObject {
   readonly text: string;
   /** The content, if it is not valid UTF-8. */
   readonly bytes?: Buffer;
-  /** The content type, cache control and user metadata, by header name. */
+  /** The content type, cache control, tags and user metadata, by header name. */
   readonly headers: Readonly<Record<string, string>>;
   /** @default - the MD5 hash of the content */
   readonly etag?: string;
@@ -30,6 +30,15 @@ export const computeEtag = (content: Buffer | string): string => `"${createHash(
 export const readEtag = (object: StoredObject): string => object.etag ?? computeEtag(readContent(object));
 
 export const readSize = (object: StoredObject): number => object.size ?? readContent(object).length;
+
+type Tag = readonly [name: string, value: string];
+
+export const listTags = (object?: StoredObject): Tag[] => [...new URLSearchParams(object?.headers['x-amz-tagging'])];
+
+export function renderTags(tags: readonly Tag[]): string {
+  const entries = tags.map(([name, value]) => `<Tag><Key>${name}</Key><Value>${value}</Value></Tag>`);
+  return `<Tagging><TagSet>${entries.join('')}</TagSet></Tagging>`;
+}
 
 export const EMPTY_PAGE =
   '<ListBucketResult><KeyCount>0</KeyCount><IsTruncated>true</IsTruncated>' +

@@ -8,6 +8,7 @@ import type { ServerResponse } from 'node:http';
 import { setTimeout } from 'node:timers/promises';
 import { rejectNothing, sendError, sendXml, type S3Error } from './errors';
 import { AFTER_EMPTY_PAGE, OPERATION_ABORTED, Setting, type Faults } from './faults';
+import { renderTags } from './objects';
 
 /** @see https://docs.aws.amazon.com/AmazonS3/latest/API/API_ListObjectVersions.html */
 const MAX_PAGE_SIZE = 1_000;
@@ -120,12 +121,8 @@ export class VersionedBucket {
     if (emptyPages && isListing && !parameters.has('key-marker')) return sendXml(response, EMPTY_PAGE);
 
     switch (operation) {
-      case 'GET tagging': {
-        const tags = Object.entries(this.tagging.read() ?? {}).map(
-          ([name, value]) => `<Tag><Key>${name}</Key><Value>${value}</Value></Tag>`,
-        );
-        return sendXml(response, `<Tagging><TagSet>${tags.join('')}</TagSet></Tagging>`);
-      }
+      case 'GET tagging':
+        return sendXml(response, renderTags(Object.entries(this.tagging.read() ?? {})));
       case 'GET policy': {
         const policy = this.policies.read();
         if (policy === undefined) return sendError(response, { status: 404, code: 'NoSuchBucketPolicy' });

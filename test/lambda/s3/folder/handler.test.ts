@@ -1,6 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { aFolder, aRelease, changes, putManually, Resource, s3, site, stack, SUCCESS, useServers } from './function';
+import { RETURN_TIME } from '../../../../lambda/s3/folder/methods';
+import { SLOW_DOWN } from '../../../support/fakes/s3/faults';
 import type { ZipOptions } from '../../../support/fakes/zip';
 
 useServers();
@@ -67,6 +69,21 @@ describe('create', () => {
   test('continues in another invocation when time is up', async () => {
     const folder = new Resource();
     folder.remainingTime = 3_000;
+
+    expect(await folder.create(aRelease(FILES))).toMatchObject(SUCCESS);
+    expect(site()).toEqual(FILES);
+  });
+
+  test('writes the remaining files in the next invocation, if time is up between two', async () => {
+    const folder = new Resource();
+    // The runtime reserves a fifth of the time for the response.
+    folder.remainingTime = (RETURN_TIME + 500) / 0.8;
+    s3.reject = (request) => {
+      if (request !== 'PUT site/web/index.html') return undefined;
+      s3.reject = () => undefined;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
+      return SLOW_DOWN;
+    };
 
     expect(await folder.create(aRelease(FILES))).toMatchObject(SUCCESS);
     expect(site()).toEqual(FILES);
@@ -227,8 +244,9 @@ describe('files that were removed from the app', () => {
   });
 
   test.each([{}, { prune: 'false' }])('go at once if they are excluded, with %j', async (more) => {
-    const folder = await aFolder({ 'index.html': '', 'old.map': '', 'config.json': '', 'a/config.json': '' }, more);
-    const second = aRelease({ 'index.html': '', 'config.json': '', 'a/config.json': '' }, more);
+    const files = { 'index.html': '', 'a/app.map': '', 'config.json': '', 'a/config.json': '' };
+    const folder = await aFolder({ ...files, 'old.map': '' }, more);
+    const second = aRelease(files, more);
     await folder.update(second);
 
     await folder.update({ ...second, exclude: ['*.map', '/config.json'] });
@@ -300,6 +318,41 @@ describe('files that were removed from the app', () => {
     expect(names()).toHaveLength(203);
     expect(names()).not.toContain('v1/app.js');
     expect(s3.requests.filter((request) => /uploads|\?list/.test(request)).length).toBeLessThan(10);
+  });
+});
+
+describe('an Update that is still uploading when its rollback begins', () => {
+  const OLD = { 'index.html': '', 'logo.svg': '' };
+
+  test('removes its files once the first that it added is gone, whatever it has restored before', async () => {
+    const folder = await aFolder(OLD);
+    s3.objects.delete('site/web/logo.svg');
+    s3.faults = { missedReads: 1 };
+    s3.reject = (request) => void (request === 'PUT site/web/b.html' && s3.objects.delete('site/web/a.html'));
+
+    const response = await folder.update(aRelease({ ...OLD, 'a.html': '', 'b.html': '' }));
+
+    expect(response).toMatchObject(failure('its rollback has deleted the file'));
+    expect(site()).toEqual(OLD);
+  });
+
+  test('leaves no file that it writes only after the rollback has first looked for it', async () => {
+    const folder = await aFolder(OLD);
+    await folder.update(aRelease({ ...OLD, 'a.js': '' }));
+    const added = s3.objects.get('site/web/a.js')!;
+    s3.objects.delete('site/web/a.js');
+    const upload = new Promise((resolve) => {
+      s3.reject = (request) => {
+        if (request !== 'HEAD site/web/a.js') return undefined;
+        s3.reject = () => undefined;
+        // The rollback's pause takes 150 ms here.
+        return void setTimeout(() => resolve(s3.objects.set('site/web/a.js', added)), 100);
+      };
+    });
+
+    await Promise.all([folder.rollBack(), upload]);
+
+    expect(site()).toEqual(OLD);
   });
 });
 

@@ -88,6 +88,19 @@ test('a late update does not delete what the rollback has restored', async () =>
   expect(found()).toBe('old');
 });
 
+test('a request that is aborted after its decision deletes nothing', async () => {
+  await put(before, 'old', 'added');
+  const timeIsUp = new AbortController();
+
+  const removal = removeObject({ ...place, signal: timeIsUp.signal }, late, async () => {
+    timeIsUp.abort();
+    return 'delete';
+  });
+
+  await expect(removal).rejects.toThrow();
+  expect(found()).toBe('old');
+});
+
 test('an object that is written again with the same content has another entity tag each time', async () => {
   const tags = new Set<string | undefined>();
   for (const turn of ['1', '2', '3']) {

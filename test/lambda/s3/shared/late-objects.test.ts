@@ -93,6 +93,18 @@ test('an object is deleted although S3 has missed it in the deletion', async () 
   expect(site()).toEqual({});
 });
 
+test('an outdated file is pruned although S3 lists it, and then misses it', async () => {
+  const folder = await aFolder({ 'app-1.js': '' });
+  await folder.update(aRelease({ 'app-2.js': '' }));
+  let misses = 2;
+  s3.reject = (request) =>
+    request === 'HEAD site/web/app-1.js' && (misses -= 1) >= 0 ? { status: 404, code: 'NoSuchKey' } : undefined;
+
+  await folder.update(aRelease({ 'app-3.js': '' }));
+
+  expect(Object.keys(site())).toEqual(['app-2.js', 'app-3.js']);
+});
+
 test.each<['Folder' | 'Object', () => object]>([
   ['Folder', () => aRelease({ 'config.json': 'one' })],
   ['Object', () => anObject('', { text: undefined, assetBucketName: 'assets', assetKey: 'config.json' })],

@@ -12,6 +12,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 scripts/install.mjs scripts/mutation
+# Some suites synthesize a stack, which needs assets/.
+npm run --silent bundle
 
 # Holds the copy, and the files of the tests. Jest finds no tests below node_modules, so it cannot be there.
 TMPDIR=$(mktemp -d)

@@ -3,7 +3,7 @@ const { createJestConfig } = require('../../test/support/setup/config');
 module.exports = createJestConfig({
   roots: ['<rootDir>/test'],
   testMatch: [
-    '<rootDir>/test/lambda/{runtime,responder,shared,contract,deploy-task,s3/folder}/**/*.test.ts',
+    '<rootDir>/test/lambda/{runtime,responder,shared,contract,deploy-task,s3,aws-call}/**/*.test.ts',
     '<rootDir>/test/lambda/protocol.test.ts',
     '<rootDir>/test/{local/check,lifecycles/scenarios}/**/*.test.ts',
   ],
@@ -11,9 +11,12 @@ module.exports = createJestConfig({
     '\\.(integration|fuzz)\\.test\\.ts$',
     '/runtime/process/(channels|forgotten-await)\\.test\\.ts$',
     '/contract/types\\.test\\.ts$',
-    // These read assets/ and test/released/, which Stryker does not copy.
-    '/(runtime/request/timeout-advice|shared/phrases)\\.test\\.ts$',
+    // This runs the bundle in other processes, where there are no mutants.
+    '/aws-call/spellings\\.test\\.ts$',
+    // This reads test/released/, which Stryker does not copy.
+    '/shared/phrases\\.test\\.ts$',
   ],
+  // Stryker does not copy this bundle either, so a test that gets past the mapping fails.
   moduleNameMapper: { '/assets/s3/index\\.js$': '<rootDir>/lambda/s3/index.ts' },
   testEnvironment: './scripts/mutation/environment.cjs',
   inProcess: true,

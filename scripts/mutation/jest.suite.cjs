@@ -10,11 +10,12 @@ module.exports = createJestConfig({
   testPathIgnorePatterns: [
     '\\.(integration|fuzz)\\.test\\.ts$',
     '/runtime/process/(channels|forgotten-await)\\.test\\.ts$',
-    '/contract/types\\.test\\.ts$',
+    // These run the compiler, which sees no mutants.
+    '/(contract/types|runtime/types/named-form)\\.test\\.ts$',
     // This runs the bundle in other processes, where there are no mutants.
     '/aws-call/spellings\\.test\\.ts$',
-    // This reads test/released/, which Stryker does not copy.
-    '/shared/phrases\\.test\\.ts$',
+    // These read test/released/, which Stryker does not copy.
+    '/(shared/phrases|check/stack/deployed-state)\\.test\\.ts$',
   ],
   // Stryker does not copy this bundle either, so a test that gets past the mapping fails.
   moduleNameMapper: { '/assets/s3/index\\.js$': '<rootDir>/lambda/s3/index.ts' },

@@ -203,7 +203,7 @@ export class FakeS3 {
     response.writeHead(range === undefined ? 200 : 206, {
       ...object.headers,
       ...(range !== undefined && { 'content-range': `bytes ${start}-${end - 1}/${size}` }),
-      'x-amz-tagging-count': listTags(object).length,
+      ...(listTags(object).length > 0 && { 'x-amz-tagging-count': listTags(object).length }),
       'content-length': end - start,
       'last-modified': LAST_MODIFIED.toUTCString(),
       etag: readEtag(object),

@@ -69,7 +69,7 @@ test('a rollback that fails again is reported', async () => {
 
 test('a stale status is not the result of a continued rollback', async () => {
   const stuck: State = ['UPDATE_ROLLBACK_FAILED', 1];
-  const states: State[] = [stuck, ['UPDATE_ROLLBACK_COMPLETE', 1]];
+  const states: State[] = [stuck, UPDATED, ['UPDATE_ROLLBACK_COMPLETE', 1]];
 
   const status = await withStates(states, async (account) => account.continueRollback('shop', []));
 
@@ -77,7 +77,9 @@ test('a stale status is not the result of a continued rollback', async () => {
 });
 
 test('a stale status does not fail a deletion', async () => {
-  const deleted = withStates([UPDATED, UPDATED, undefined], async (account) => account.deleteStack('shop'));
+  const deleted = withStates([UPDATED, UPDATED, ['CREATE_COMPLETE', 1], undefined], async (account) =>
+    account.deleteStack('shop'),
+  );
 
   await expect(deleted).resolves.toBeUndefined();
 });

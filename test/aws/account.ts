@@ -109,8 +109,8 @@ export class Account {
   /** @returns the stack's status afterwards */
   async continueRollback(name: string, ResourcesToSkip: string[]): Promise<string | undefined> {
     await this.cloudFormation.send(new cfn.ContinueUpdateRollbackCommand({ StackName: name, ResourcesToSkip }));
-    const stack = await this.waitForResult(name, (now) => now?.StackStatus !== 'UPDATE_ROLLBACK_FAILED', this.stopped);
-    return stack?.StackStatus;
+    const hasShown = (stack: cfn.Stack | undefined): boolean => stack?.StackStatus === 'UPDATE_ROLLBACK_COMPLETE';
+    return (await this.waitForResult(name, hasShown, this.stopped))?.StackStatus;
   }
 
   /** Deploys one small stack in express mode, once, because an emulator may ignore the mode. */
@@ -180,7 +180,10 @@ export class Account {
     const before = await this.waitUntilSettled(name);
     if (before === undefined) return;
     await this.cloudFormation.send(new cfn.DeleteStackCommand({ StackName: name, ...options }));
-    const left = await this.waitForResult(name, (now) => now?.StackStatus !== before.StackStatus);
+
+    const hasShown = (stack: cfn.Stack | undefined): boolean =>
+      stack === undefined || (stack.StackStatus === 'DELETE_FAILED' && before.StackStatus !== 'DELETE_FAILED');
+    const left = await this.waitForResult(name, hasShown);
     if (left !== undefined) {
       throw new Error(`delete: The stack ended in ${left.StackStatus}. ${left.StackStatusReason ?? ''}`);
     }
@@ -188,7 +191,8 @@ export class Account {
 
   /**
    * Waits until an operation shows, and has finished. DescribeStacks can return an earlier state, even after a later one
-   * (https://github.com/aws/aws-cdk-cli/issues/1802). One that fails as the last one did never shows, so this gives up.
+   * (https://github.com/aws/aws-cdk-cli/issues/1802). An operation that fails as the last one did never shows, so in the
+   * end this returns the last state that it has seen.
    */
   private async waitForResult(
     name: string,

@@ -190,9 +190,9 @@ describe('a call is retried', () => {
   });
 
   test.each([
-    [false, true],
-    [true, false],
-  ])('in an update with noEcho: %s, by polls, whose results Step Functions stores: %s', async (noEcho, isPolled) => {
+    ['by polls', false, true],
+    ['without polls if it has noEcho, because Step Functions stores their results', true, false],
+  ])('in an update, %s', async (_how, noEcho, isPolled) => {
     const resource = aResource();
     const update = { ...secret('RotateSecret'), retryErrorCodesMatching: 'InvalidRequest' };
     const properties = { update, outputPaths: ['VersionId'], noEcho };

@@ -122,6 +122,8 @@ export class Resource {
   id = '';
   /** Of the first invocation of each request, in milliseconds. */
   remainingTime: number | undefined;
+  /** How often its requests have been polled. */
+  polls = 0;
   private properties: object = {};
   private previous: object = {};
 
@@ -162,6 +164,7 @@ export class Resource {
     s3.requests.length = 0;
     let returned = await handler(event, aContext(this.remainingTime));
     for (let Attempt = 1; returned.answer?.Status === 'PENDING'; Attempt += 1) {
+      this.polls += 1;
       const poll = { ...returned.answer, Since: new Date().toISOString(), Attempt, Lost: 0 };
       returned = await handler(buildPollEvent(event, poll), aContext());
     }

@@ -74,7 +74,7 @@ describe('create', () => {
     expect(site()).toEqual(FILES);
   });
 
-  test('writes the remaining files in the next invocation, if time is up between two', async () => {
+  test('writes the remaining files in the next invocation, if time is up between two uploads', async () => {
     const folder = new Resource();
     // The runtime reserves a fifth of the time for the response.
     folder.remainingTime = (RETURN_TIME + 500) / 0.8;
@@ -86,6 +86,7 @@ describe('create', () => {
     };
 
     expect(await folder.create(aRelease(FILES))).toMatchObject(SUCCESS);
+    expect(folder.polls).toBeGreaterThan(0);
     expect(site()).toEqual(FILES);
   });
 

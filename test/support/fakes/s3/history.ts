@@ -2,6 +2,7 @@
 import type { ServerResponse } from 'node:http';
 import { sendError, sendXml } from './errors';
 import type { StoredObject } from './objects';
+import { encodeKey } from './versioned-bucket';
 
 export interface StoredVersion {
   readonly key: string;
@@ -52,14 +53,14 @@ export class History {
 
     const entries = page.map(({ key, id, headers }) => {
       const element = headers === undefined ? 'DeleteMarker' : 'Version';
-      return `<${element}><Key>${encodeURIComponent(key)}</Key><VersionId>${id}</VersionId></${element}>`;
+      return `<${element}><Key>${encodeKey(key)}</Key><VersionId>${id}</VersionId></${element}>`;
     });
 
     const last = page.at(-1);
     const next =
       last === undefined || last === matches.at(-1)
         ? '<IsTruncated>false</IsTruncated>'
-        : `<IsTruncated>true</IsTruncated><NextKeyMarker>${encodeURIComponent(last.key)}</NextKeyMarker>` +
+        : `<IsTruncated>true</IsTruncated><NextKeyMarker>${encodeKey(last.key)}</NextKeyMarker>` +
           `<NextVersionIdMarker>${last.id}</NextVersionIdMarker>`;
     return `<ListVersionsResult><EncodingType>url</EncodingType>${next}${entries.join('')}</ListVersionsResult>`;
   }

@@ -214,7 +214,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 const unescapeXml = (escaped: string): string => escaped.replace(/&\w+;/g, (entity) => ENTITIES[entity] ?? entity);
 
 /** As S3 encodes keys in listings. */
-const encodeKey = (key: string): string => encodeURIComponent(key).replaceAll('%20', '+').replaceAll('%2F', '/');
+export const encodeKey = (key: string): string => encodeURIComponent(key).replaceAll('%20', '+').replaceAll('%2F', '/');
 
 const toKey = (index: number): string => `photos/2026/${String(index).padStart(8, '0')}.jpg`;
 

@@ -18,7 +18,7 @@ const STAGES = ['untouched', 'creating', 'create-failed', 'updating', 'updated',
  *
  * - `untouched`: it did not change the current thing.
  * - `creating`: the same, but it called `create` for a replacement, which has neither returned nor thrown.
- * - `create-failed`: the same, but `create` has thrown, and that request has reported what it may have left.
+ * - `create-failed`: the same, but `create` has failed, and that request has reported what it may have left.
  * - `updating`: it called `update`, or recreated the thing, and has not succeeded.
  * - `updated`: it succeeded, and kept the physical ID.
  * - `replaced`: it succeeded with another physical ID.

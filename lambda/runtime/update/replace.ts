@@ -20,6 +20,7 @@ import { isNamedBy, wasCreatedWith, type Thing } from '../things/thing';
  * | throws, or its result is rejected | `create-failed`                                                         |
  * | succeeds with the current ID      | is removed: it has changed the thing in place, and so must the rollback |
  * | succeeds with another ID          | `replaced`                                                              |
+ * | is interrupted                    | stays as it is, unless `create` then succeeds with the current ID       |
  *
  * @param goneId the ID of an earlier thing that `read` has reported as gone
  */

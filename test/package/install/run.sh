@@ -121,6 +121,8 @@ yarn1_new_build() {
   npm install --prefix "$work/yarn1-tool" yarn@1 || return
   export PATH=$work/yarn1-tool/node_modules/.bin:$PATH
   export YARN_REGISTRY=$registry YARN_CACHE_FOLDER=$work/yarn1-cache YARN_DISABLE_SELF_UPDATE_CHECK=true
+  # The newest aws-cdk-lib has a dependency that declares Node.js 22, which only Yarn 1 enforces.
+  export YARN_IGNORE_ENGINES=true
   new_project yarn1
   tar -xzf "$tarball"
   echo 'throw new Error("An earlier build is installed.");' >package/lib/index.js

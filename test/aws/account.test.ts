@@ -1,9 +1,8 @@
 /** DescribeStacks can return a stack as it was before the request that has just been accepted. */
-import { once } from 'node:events';
-import { createServer } from 'node:http';
+import type { RequestListener } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { Account, useOnly } from './account';
-import { getPort } from '../support/port';
+import type { Account } from './account';
+import { withServedAccount } from './served-account';
 
 /** A stack's status, and the day of its last update. Undefined if it does not exist. */
 type State = readonly [status: string, day: number] | undefined;
@@ -17,7 +16,7 @@ async function withStates<Result>(
   work: (account: Account) => Promise<Result>,
 ): Promise<Result> {
   const remaining = [...states];
-  const server = createServer(async (request, response) => {
+  const respond: RequestListener = async (request, response) => {
     const action = new URLSearchParams(await text(request)).get('Action');
     if (action !== 'DescribeStacks') return response.end(`<${action}Response><${action}Result/></${action}Response>`);
 
@@ -26,17 +25,8 @@ async function withStates<Result>(
     const stack = `<StackStatus>${state[0]}</StackStatus><LastUpdatedTime>2027-01-0${state[1]}T00:00:00Z</LastUpdatedTime>`;
     const result = `<DescribeStacksResult><Stacks><member>${stack}</member></Stacks></DescribeStacksResult>`;
     return response.end(`<DescribeStacksResponse>${result}</DescribeStacksResponse>`);
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-
-  const environment = jest.replaceProperty(process, 'env', { ...process.env });
-  useOnly(`http://127.0.0.1:${getPort(server)}`);
-  try {
-    return await work(Object.assign(new Account(new AbortController().signal), { pauseMs: 1 }));
-  } finally {
-    environment.restore();
-    server.close().closeAllConnections();
-  }
+  };
+  return withServedAccount(respond, work);
 }
 
 const UPDATED: State = ['UPDATE_COMPLETE', 1];

@@ -1,10 +1,9 @@
-import { once } from 'node:events';
-import { createServer } from 'node:http';
+import type { RequestListener } from 'node:http';
 import { DescribeStackResourcesCommand, type StackEvent } from '@aws-sdk/client-cloudformation';
-import { Account, STACK_TYPE, useOnly } from './account';
+import { type Account, STACK_TYPE, useOnly } from './account';
 import { cleanUp, findLeftovers, type Leftover, splitRunsByAge } from './cleanup';
+import { withServedAccount } from './served-account';
 import { type Part, playSession } from './session';
-import { getPort } from '../support/port';
 
 const RUN = 'resource-kit-test-1a2b3c';
 
@@ -18,21 +17,13 @@ async function withAccount<Result>(
   work: (account: Account) => Promise<Result>,
 ): Promise<Result> {
   const described = `<DescribeStacksResult><Stacks>${stacks}</Stacks></DescribeStacksResult>`;
-  const server = createServer(({ method, url = '', headers }, response) => {
+  const respond: RequestListener = ({ method, url = '', headers }, response) => {
     if (headers['x-amz-target'] !== undefined) response.end('{}');
     else if (method === 'POST') response.end(`<DescribeStacksResponse>${described}</DescribeStacksResponse>`);
     else if (url.startsWith(`/${RUN}`)) response.writeHead(status).end(`<Error><Code>${code}</Code></Error>`);
     else response.end(`<Result><Buckets><Bucket><Name>${RUN}</Name></Bucket></Buckets></Result>`);
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const environment = jest.replaceProperty(process, 'env', { ...process.env });
-  useOnly(`http://127.0.0.1:${getPort(server)}`);
-  try {
-    return await work(new Account(new AbortController().signal));
-  } finally {
-    environment.restore();
-    server.close().closeAllConnections();
-  }
+  };
+  return withServedAccount(respond, work);
 }
 
 test('a deleted bucket that S3 still lists is not left over', async () => {

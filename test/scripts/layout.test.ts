@@ -81,36 +81,43 @@ const IMPORTS: readonly (readonly [string, string, boolean])[] = [
   ['local/check/stack', '../../cli/output/screen', false],
 ];
 
-test('the linter rejects each import against the layout, and no other', () => {
+/** @returns for each source, whether the linter allows its imports in that folder */
+function lint(sources: readonly (readonly [folder: string, source: string])[]): boolean[] {
   const project = mkdtempSync(path.join(tmpdir(), 'layout-'));
   for (const file of ['eslint.config.mjs', 'scripts/check/import-rules.mjs', 'package.json']) {
     cpSync(path.join(ROOT, file), path.join(project, file));
   }
   symlinkSync(path.join(ROOT, 'node_modules'), path.join(project, 'node_modules'));
-  const files = IMPORTS.map(([folder, specifier], index) => {
+  const files = sources.map(([folder, source], index) => {
     const file = path.join(folder, `import-${index}.ts`);
     mkdirSync(path.join(project, folder), { recursive: true });
-    writeFileSync(path.join(project, file), `import '${specifier}';\n`);
+    writeFileSync(path.join(project, file), `${source}\n`);
     return file;
   });
 
   const eslint = path.join(ROOT, 'node_modules/eslint/bin/eslint.js');
-  const { stdout } = spawnSync(
-    process.execPath,
-    [eslint, '--format=json', '--rule=import/no-unresolved: off', ...files],
-    {
-      cwd: project,
-      encoding: 'utf8',
-    },
-  );
+  const words = [eslint, '--format=json', '--rule=import/no-unresolved: off', ...files];
+  const { stdout } = spawnSync(process.execPath, words, { cwd: project, encoding: 'utf8' });
 
   const results: { filePath: string; messages: { ruleId: string }[] }[] = JSON.parse(stdout);
-  const isAllowed = (file = ''): boolean =>
-    !results.some(
-      ({ filePath, messages }) =>
-        filePath.endsWith(file) && messages.some(({ ruleId }) => ruleId === 'no-restricted-imports'),
-    );
-  expect(IMPORTS.map(([folder, specifier], index) => [folder, specifier, isAllowed(files[index])])).toEqual(IMPORTS);
+  const rejected = results.filter(({ messages }) => messages.some(({ ruleId }) => /^no-restricted-/.test(ruleId)));
+  return files.map((file) => !rejected.some(({ filePath }) => filePath.endsWith(file)));
+}
+
+test('the linter rejects each import against the layout, and no other', () => {
+  const allowed = lint(IMPORTS.map(([folder, specifier]) => [folder, `import '${specifier}';`]));
+
+  expect(IMPORTS.map(([folder, specifier], index) => [folder, specifier, allowed[index]])).toEqual(IMPORTS);
+});
+
+test("the order of the runtime's folders also holds for types and inline imports", () => {
+  const sources = [
+    "import type { Strategy } from '../update/strategy';",
+    "export type Strategy = import('../update/strategy').Strategy;",
+    "export const loaded = import('../update/strategy');",
+  ];
+
+  expect(lint(sources.map((source) => ['lambda/runtime/methods', source]))).toEqual([false, false, false]);
 });
 
 test('the runtime has only its entry points, and the folders whose order the linter holds', () => {

@@ -1,0 +1,49 @@
+/** A named handler in each language, the SNS transport and a relayed function. */
+import * as path from 'node:path';
+import { App, CfnOutput, CfnResource, Duration, Stack } from 'aws-cdk-lib';
+import * as lambda from 'aws-cdk-lib/aws-lambda';
+import {
+  type IResourceProvider,
+  ProviderHandler,
+  ProviderTransport,
+  RelayProvider,
+  ResourceProvider,
+  TypedCustomResource,
+} from 'cdk-custom-resource-kit';
+
+export interface Variation {
+  readonly zone?: string;
+  readonly size?: number;
+  readonly last?: string;
+}
+
+const locate = (file: string): string => path.join(__dirname, file);
+
+export function synth(outdir: string, { zone = 'blue', size = 1, last = 'first' }: Variation = {}): string {
+  const app = new App({ outdir, stackTraces: false });
+  const stack = new Stack(app, 'Released');
+
+  const addHost = (name: string, provider: IResourceProvider): void => {
+    const properties = { zone, name, size };
+    const host = new TypedCustomResource(stack, name, { provider, resourceType: 'Custom::Host', properties });
+    new CfnOutput(stack, `${name}Id`, { value: host.ref });
+  };
+
+  const handler = ProviderHandler.fromEntry(locate('handler.ts'));
+  addHost('Web', new ResourceProvider(stack, 'TypeScript', { handler, transport: ProviderTransport.snsTopic() }));
+  addHost(
+    'Mail',
+    new ResourceProvider(stack, 'Python', { handler: ProviderHandler.fromPython(locate('python/index.py')) }),
+  );
+
+  const relayed = new lambda.Function(stack, 'Relayed', {
+    code: lambda.Code.fromAsset(locate('relayed')),
+    handler: 'index.handler',
+    runtime: lambda.Runtime.NODEJS_22_X,
+    timeout: Duration.seconds(30),
+  });
+  addHost('Shop', new RelayProvider(stack, 'Relay', { handler: relayed }));
+
+  new CfnResource(stack, 'Last', { type: 'AWS::SNS::Topic', properties: { DisplayName: last } });
+  return app.synth().directory;
+}

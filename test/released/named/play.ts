@@ -1,0 +1,77 @@
+/**
+ * Named things keep their physical IDs, marks and data, whichever version's code serves a request. `play.ts store
+ * VERSION` adds the installed version's stack.
+ */
+import { deepStrictEqual } from 'node:assert';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { synth, type Variation } from './app';
+import { LocalCloudFormation, succeeded } from 'cdk-custom-resource-kit/local';
+
+const DEPLOYED = path.join(__dirname, 'deployed');
+
+/** Each thing is a file in this folder. */
+const locateThings = (version: string): string => path.join(DEPLOYED, version, 'things');
+
+function createOptions(version: string) {
+  return { lambda: { environment: { THINGS: locateThings(version) } }, pauseScale: 0.01 };
+}
+
+function readThings(version: string): Record<string, object> {
+  const folder = locateThings(version);
+  const read = (name: string): object => JSON.parse(readFileSync(path.join(folder, name), 'utf8'));
+  return Object.fromEntries(readdirSync(folder).map((name) => [name, read(name)]));
+}
+
+async function store(version: string): Promise<void> {
+  const assembly = synth(path.join(DEPLOYED, version, 'assembly'));
+  mkdirSync(locateThings(version));
+
+  const cloudFormation = new LocalCloudFormation(assembly, createOptions(version));
+  try {
+    succeeded(await cloudFormation.deploy());
+    await cloudFormation.save(path.join(DEPLOYED, version, 'state.json'));
+  } finally {
+    await cloudFormation.close();
+  }
+}
+
+async function play(version: string): Promise<void> {
+  const stored = readThings(version);
+  const resized = Object.fromEntries(Object.entries(stored).map(([name, thing]) => [name, { ...thing, size: 2 }]));
+
+  const state = path.join(DEPLOYED, version, 'state.json');
+  const cloudFormation = await LocalCloudFormation.load(state, createOptions(version));
+  const deploy = async (rule: string, variation: Variation, forceRollback = false) => {
+    const assembly = synth(mkdtempSync(path.join(__dirname, 'assembly-')), { ...variation, last: rule });
+    const { status, reason, outputs } = await cloudFormation.deploy(undefined, { assembly, forceRollback });
+    console.log([`named ${version}`, rule, status, reason].join(' | '));
+    deepStrictEqual(status, forceRollback ? 'UPDATE_ROLLBACK_COMPLETE' : 'UPDATE_COMPLETE');
+    return [readThings(version), outputs];
+  };
+
+  try {
+    const { outputs: ids } = await cloudFormation.stack('Released');
+    deepStrictEqual(Object.keys(stored), ['Mail.blue', 'Shop.blue', 'Web.blue']);
+
+    deepStrictEqual(await deploy('the old code rolls back a change', { size: 2 }, true), [stored, ids]);
+    deepStrictEqual(await deploy('the old code rolls back a rename', { zone: 'green' }, true), [stored, ids]);
+    deepStrictEqual(await deploy('the upgrade changes nothing', {}), [stored, ids]);
+    deepStrictEqual(await deploy('the things change in place', { size: 2 }), [resized, ids]);
+
+    await deploy('a rename deletes the old things', { zone: 'green' });
+    deepStrictEqual(Object.keys(readThings(version)), ['Mail.green', 'Shop.green', 'Web.green']);
+
+    succeeded(await cloudFormation.destroy());
+    deepStrictEqual(readThings(version), {});
+  } finally {
+    await cloudFormation.close();
+  }
+}
+
+async function main([command, version = '']: string[]): Promise<void> {
+  if (command === 'store') return store(version);
+  for (const stored of readdirSync(DEPLOYED)) await play(stored);
+}
+
+void main(process.argv.slice(2));

@@ -1,0 +1,1 @@
+exports.handler = async ({ ResourceProperties: { name } }) => ({ Data: { greeting: `hello ${name}` } });

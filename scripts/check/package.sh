@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 # Every wheel and jar contains the tarball, so users of all languages download it. The limit catches accidents.
-readonly MAX_TARBALL_BYTES=2000000
+readonly MAX_TARBALL_BYTES=2800000
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

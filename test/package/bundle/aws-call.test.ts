@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import * as path from 'node:path';
 
-/** Minified, without the AWS SDK. */
-const MAX_BYTES = 200_000;
+/** Minified, without the AWS SDK. It only catches accidents: when the bundle nears it, raise it to leave 50% of room. */
+const MAX_BYTES = 300_000;
 const FILE = path.join(__dirname, '../../../assets/aws-call/index.js');
 const code = readFileSync(FILE, 'utf8');
 

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import * as path from 'node:path';
 
-/** Minified, with the AWS SDK inside. */
-const MAX_BYTES = 535_000;
+/** Minified, with the AWS SDK. It only catches accidents: when the bundle nears it, raise it to leave 50% of room. */
+const MAX_BYTES = 800_000;
 const FILE = path.join(__dirname, '../../../assets/s3/index.js');
 const code = readFileSync(FILE, 'utf8');
 

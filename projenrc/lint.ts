@@ -29,8 +29,8 @@ function addFormatter(project: awscdk.AwsCdkConstructLibrary): void {
     marker: false,
     obj: {
       vcs: { enabled: true, clientKind: 'git', useIgnoreFile: true },
-      // The programs and stacks of released versions stay as they were stored.
-      files: { includes: ['**/*.{ts,mts,cts,js,mjs,cjs}', '!test/released/*/**'] },
+      // What earlier versions have stored stays as it is.
+      files: { includes: ['**/*.{ts,mts,cts,js,mjs,cjs}', '!test/released/*/deployed/**'] },
       formatter: { indentStyle: 'space', lineWidth: 120 },
       javascript: { formatter: { quoteStyle: 'single' } },
       // projen writes the JSON files, including this one.

@@ -3,7 +3,13 @@ import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Topic } from 'aws-cdk-lib/aws-sns';
 import { databaseUser } from './contract';
-import { OutputType, ProviderHandler, RelayProvider, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
+import {
+  OutputType,
+  ProviderHandler,
+  RelayProvider,
+  ResourceProvider,
+  TypedCustomResource,
+} from 'cdk-custom-resource-kit';
 import { defineConstruct } from 'cdk-custom-resource-kit/typed';
 
 class DatabaseUser extends defineConstruct(databaseUser) {}
@@ -15,7 +21,10 @@ const audit = new Topic(stack, 'Audit');
 
 const users = new ResourceProvider(stack, 'Users', { handler: handlerIn('user.handler') });
 const user = new DatabaseUser(stack, 'User', {
-  provider: users, name: 'bob', connections: Number(CONNECTIONS), ...(CRASH === 'yes' && { crash: true }),
+  provider: users,
+  name: 'bob',
+  connections: Number(CONNECTIONS),
+  ...(CRASH === 'yes' && { crash: true }),
 });
 audit.grantPublish(user);
 new CfnOutput(stack, 'Endpoint', { value: `${user.host}:${user.port}` });
@@ -51,7 +60,9 @@ const queues = new RelayProvider(stack, 'Queues', {
   }),
 });
 const queue = new TypedCustomResource(stack, 'Queue', {
-  provider: queues, resourceType: 'Custom::Queue', properties: { name: 'orders', size: 10 },
+  provider: queues,
+  resourceType: 'Custom::Queue',
+  properties: { name: 'orders', size: 10 },
 });
 
 const topics = new ResourceProvider(stack, 'Topics', {
@@ -59,12 +70,15 @@ const topics = new ResourceProvider(stack, 'Topics', {
   totalTimeout: Duration.minutes(45),
 });
 // `revision` sends each an Update, which the newer module handles with the stored ID.
-const inPython = [false, true].map((hasAssignedId, index) => new TypedCustomResource(stack, `Topic${index}`, {
-  provider: topics,
-  resourceType: 'Custom::Topic',
-  properties: { name: 'sales', size: 3, hasAssignedId, revision: LAST },
-  outputs: { id: OutputType.STRING },
-}));
+const inPython = [false, true].map(
+  (hasAssignedId, index) =>
+    new TypedCustomResource(stack, `Topic${index}`, {
+      provider: topics,
+      resourceType: 'Custom::Topic',
+      properties: { name: 'sales', size: 3, hasAssignedId, revision: LAST },
+      outputs: { id: OutputType.STRING },
+    }),
+);
 new CfnOutput(stack, 'TopicIds', { value: inPython.map((topic) => topic.getAttString('id')).join() });
 
 new Topic(stack, 'Last', { displayName: LAST }).node.addDependency(user, token, volume, queue, ...inPython);

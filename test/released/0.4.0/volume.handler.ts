@@ -13,7 +13,8 @@ export const handler = defineHandler({
     change(physicalResourceId, Number(properties.size));
     return { pending: 'resizing' };
   },
-  read: async ({ physicalResourceId: id }) => (has(id) ? { properties: { name: id.replace('volume-', '') } } : undefined),
+  read: async ({ physicalResourceId: id }) =>
+    has(id) ? { properties: { name: id.replace('volume-', '') } } : undefined,
   delete: async ({ physicalResourceId }) => {
     remove(physicalResourceId);
     return { pending: 'deleting' };

@@ -13,13 +13,18 @@ const stack = new Stack(new App(), 'Released', { env: { account: '123456789012',
 
 const users = new ResourceProvider(stack, 'Users', { handler: handlerIn('user.handler') });
 const user = new DatabaseUser(stack, 'User', {
-  provider: users, name: 'bob', connections: Number(CONNECTIONS), ...(CRASH === 'yes' && { crash: true }),
+  provider: users,
+  name: 'bob',
+  connections: Number(CONNECTIONS),
+  ...(CRASH === 'yes' && { crash: true }),
 });
 new CfnOutput(stack, 'Endpoint', { value: `${user.host}:${user.port}` });
 
 const keys = new ResourceProvider(stack, 'Keys', { handler: handlerIn('key.handler') });
 const key = new TypedCustomResource(stack, 'Key', {
-  provider: keys, resourceType: 'Custom::Key', properties: { size: 256 },
+  provider: keys,
+  resourceType: 'Custom::Key',
+  properties: { size: 256 },
 });
 
 const tokens = new ResourceProvider(stack, 'Tokens', { handler: handlerIn('token.handler') });

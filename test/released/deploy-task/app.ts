@@ -1,4 +1,4 @@
-/** `DeployTask`s as they were written for 0.1.0: one for each kind of job. */
+/** `DeployTask`s: one for each kind of job. */
 import { App, CfnOutput, CfnResource, Duration, Stack } from 'aws-cdk-lib';
 import * as codebuild from 'aws-cdk-lib/aws-codebuild';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
@@ -35,7 +35,9 @@ export function synth(outdir: string, { last: lastName = 'one', minutes = 60, re
   });
   const cluster = new ecs.Cluster(stack, 'Cluster', { vpc });
   const taskDefinition = new ecs.FargateTaskDefinition(stack, 'Definition');
-  for (const name of ['app', 'proxy']) taskDefinition.addContainer(name, { image: ecs.ContainerImage.fromRegistry(name) });
+  for (const name of ['app', 'proxy']) {
+    taskDefinition.addContainer(name, { image: ecs.ContainerImage.fromRegistry(name) });
+  }
 
   const declare = (id: string, props: DeployTaskProps): DeployTask =>
     new DeployTask(stack, id, { timeout: Duration.minutes(minutes), ...props });
@@ -48,7 +50,10 @@ export function synth(outdir: string, { last: lastName = 'one', minutes = 60, re
       outputs: { 'Payload.release': OutputType.STRING },
     }),
     declare('Container', { job: Job.ecsTask({ cluster, taskDefinition, command: [release] }), runOnRollback: true }),
-    declare('Build', { job: Job.codeBuild(new codebuild.Project(stack, 'Project', { buildSpec })), rerunOn: [release] }),
+    declare('Build', {
+      job: Job.codeBuild(new codebuild.Project(stack, 'Project', { buildSpec })),
+      rerunOn: [release],
+    }),
   ];
   new CfnOutput(stack, 'Function output', { value: tasks[0]?.getAttString('release') ?? '' });
   new CfnOutput(stack, 'Workflow output', { value: tasks[2]?.getAttString('Payload.release') ?? '' });

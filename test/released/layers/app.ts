@@ -1,4 +1,4 @@
-/** A function that takes its output from a layer, as it was written for 0.7.0. */
+/** A function that takes its output from a layer. */
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { App, aws_lambda as lambda, CfnOutput, Stack } from 'aws-cdk-lib';

@@ -1,4 +1,4 @@
-/** An `AwsCall` whose output takes a field from every entry of a list, as it was written for 0.5.0. */
+/** An `AwsCall` whose output takes a field from every entry of a list. */
 import { App, CfnOutput, CfnResource, Fn, Stack } from 'aws-cdk-lib';
 import { AwsCall, OutputType } from 'cdk-custom-resource-kit';
 
@@ -12,7 +12,11 @@ export function synth(outdir: string, { prefix = 'blue', last: lastName = 'one' 
   const stack = new Stack(app, 'Released');
   const secrets = new AwsCall(stack, 'Secrets', {
     identity: [],
-    onRead: { service: 'SecretsManager', action: 'listSecrets', parameters: { Filters: [{ Key: 'name', Values: [prefix] }] } },
+    onRead: {
+      service: 'SecretsManager',
+      action: 'listSecrets',
+      parameters: { Filters: [{ Key: 'name', Values: [prefix] }] },
+    },
     outputs: { 'SecretList.*.Name': OutputType.STRING_LIST },
     resources: ['*'],
   });

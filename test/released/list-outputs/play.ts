@@ -16,10 +16,13 @@ const DEPLOYED = path.join(__dirname, 'deployed');
 const [command, version = ''] = process.argv.slice(2);
 const isStoring = command === 'store';
 
-const secretsManager = createServer((request, response) => void text(request).then((body) => {
-  const [prefix] = JSON.parse(body).Filters[0].Values;
-  response.end(JSON.stringify({ SecretList: [{ Name: `${prefix}-1` }, { Name: `${prefix}-2` }] }));
-}));
+const secretsManager = createServer(
+  (request, response) =>
+    void text(request).then((body) => {
+      const [prefix] = JSON.parse(body).Filters[0].Values;
+      response.end(JSON.stringify({ SecretList: [{ Name: `${prefix}-1` }, { Name: `${prefix}-2` }] }));
+    }),
+);
 
 async function play(name: string): Promise<void> {
   const state = path.join(DEPLOYED, name, 'state.json');
@@ -39,7 +42,12 @@ async function play(name: string): Promise<void> {
       deepStrictEqual((await cloudFormation.deploy()).outputs.Names, 'blue-1 blue-2');
       return await cloudFormation.save(state);
     }
-    await deploy({ prefix: 'green' }, true, ['UPDATE_ROLLBACK_COMPLETE', 'blue-1 blue-2'], 'a rollback restores the list');
+    await deploy(
+      { prefix: 'green' },
+      true,
+      ['UPDATE_ROLLBACK_COMPLETE', 'blue-1 blue-2'],
+      'a rollback restores the list',
+    );
     await deploy({ last: 'two' }, false, ['UPDATE_COMPLETE', 'blue-1 blue-2'], 'the upgrade reads the stored list');
     await deploy({ prefix: 'green' }, false, ['UPDATE_COMPLETE', 'green-1 green-2'], 'an update returns another list');
     deepStrictEqual((await cloudFormation.destroy()).status, 'DELETE_COMPLETE');

@@ -3,7 +3,14 @@ import * as path from 'node:path';
 import { App, Aws, CfnCondition, CfnResource, Fn, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import type { Construct } from 'constructs';
-import { AwsCall, DeployTask, Job, ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
+import {
+  AwsCall,
+  DeployTask,
+  Job,
+  ProviderHandler,
+  ResourceProvider,
+  TypedCustomResource,
+} from 'cdk-custom-resource-kit';
 
 export interface Variation {
   readonly last?: string;

@@ -81,7 +81,10 @@ async function play(steps: readonly Step[], options: Options): Promise<void> {
   }
 }
 
-async function deploy(cloudFormation: LocalCloudFormation, { rule, keepsTypes, forceRollback, wanted }: Step): Promise<void> {
+async function deploy(
+  cloudFormation: LocalCloudFormation,
+  { rule, keepsTypes, forceRollback, wanted }: Step,
+): Promise<void> {
   const variation: Variation = keepsTypes ? { kept: JSON.parse(readFileSync(TEMPLATE, 'utf8')).Resources } : {};
   const assembly = synth(mkdtempSync(path.join(__dirname, 'assembly-')), { ...variation, last: rule });
   reports.length = 0;

@@ -1,9 +1,16 @@
-/** Resources whose grants fill a policy, as they were written for 0.10.0. IAM accepts all of that version's policies. */
+/** Resources whose grants fill a policy. IAM accepts all of the policies of 0.10.0. */
 import * as path from 'node:path';
 import { App, CfnResource, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
-import { AwsCall, DeployTask, Job, ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
+import {
+  AwsCall,
+  DeployTask,
+  Job,
+  ProviderHandler,
+  ResourceProvider,
+  TypedCustomResource,
+} from 'cdk-custom-resource-kit';
 
 export const USERS = ['Alice', 'Bob', 'Eve'];
 export const SECRETS_PER_USER = 17;
@@ -21,7 +28,10 @@ export function synth(outdir: string, { users = USERS, last = 'first' }: Changes
   const provider = new ResourceProvider(stack, 'Provider', { handler });
   const resources = users.map((name) => {
     const user = new TypedCustomResource(stack, name, { provider, resourceType: 'Custom::User', properties: { name } });
-    const secrets = Array.from({ length: SECRETS_PER_USER }, (_, n) => new Secret(stack, `${name}${n}`, { secretName: `${name}/${n}` }));
+    const secrets = Array.from(
+      { length: SECRETS_PER_USER },
+      (_, n) => new Secret(stack, `${name}${n}`, { secretName: `${name}/${n}` }),
+    );
     return { user, secrets };
   });
 

@@ -60,9 +60,17 @@ class Account {
           return { url, next: async () => response };
         },
         send: (_serviceToken, { RequestType, RequestId, StackId, LogicalResourceId, ResponseURL }) => {
-          const own = this.listPermissions().filter((one) => one.startsWith('Provider ') && one.includes(`:${LogicalResourceId}/`));
+          const own = this.listPermissions().filter(
+            (one) => one.startsWith('Provider ') && one.includes(`:${LogicalResourceId}/`),
+          );
           this.requests.push(`${RequestType} ${LogicalResourceId} ${own.length}`);
-          const response = { Status: 'SUCCESS', RequestId, StackId, LogicalResourceId, PhysicalResourceId: LogicalResourceId };
+          const response = {
+            Status: 'SUCCESS',
+            RequestId,
+            StackId,
+            LogicalResourceId,
+            PhysicalResourceId: LogicalResourceId,
+          };
           responses.get(ResponseURL)?.({ body: JSON.stringify(response) });
         },
       },
@@ -70,7 +78,9 @@ class Account {
   }
 
   public listPermissions(): string[] {
-    return [...new Set([...this.policies.values()].flatMap(({ role, secrets }) => secrets.map((arn) => `${role} ${arn}`)))];
+    return [
+      ...new Set([...this.policies.values()].flatMap(({ role, secrets }) => secrets.map((arn) => `${role} ${arn}`))),
+    ];
   }
 }
 
@@ -103,11 +113,17 @@ async function play(version: string): Promise<void> {
 
     if (version === '0.10.0') ok(policies.size > oldIds.length, 'No policy was split anew.');
     deepStrictEqual([...requests], []);
-    deepStrictEqual(readable.filter((count) => count < all), []);
+    deepStrictEqual(
+      readable.filter((count) => count < all),
+      [],
+    );
 
     succeeded(await cloudFormation.destroy());
     const deletes = USERS.map((name) => `Delete ${name} ${SECRETS_PER_USER}`);
-    deepStrictEqual(deletes.filter((one) => !requests.includes(one)), []);
+    deepStrictEqual(
+      deletes.filter((one) => !requests.includes(one)),
+      [],
+    );
   });
   console.log(`policies ${version} | the upgrade and its rollback send no request, and each permission lasts`);
 

@@ -1,4 +1,4 @@
-/** `AwsCall`s that keep rows in a table, as they were written for 0.4.0: a numbered list, and one without `identity`. */
+/** `AwsCall`s that keep rows in a table: a numbered list, and one without `identity`. */
 import { App, CfnResource, Stack } from 'aws-cdk-lib';
 import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 import { AwsCall, type AwsChangeCall } from 'cdk-custom-resource-kit';
@@ -10,21 +10,30 @@ export interface Variation {
   readonly last?: string;
 }
 
-const call = (action: string, parameters: object): AwsChangeCall =>
-  ({ service: 'DynamoDB', action, parameters: { TableName: 'tenants', ...parameters } });
+const call = (action: string, parameters: object): AwsChangeCall => ({
+  service: 'DynamoDB',
+  action,
+  parameters: { TableName: 'tenants', ...parameters },
+});
 
 export function synth(outdir: string, variation: Variation): string {
   const { tenants = ['blue', 'green'], settingsId = 'Settings', last: lastName = 'one' } = variation;
   const app = new App({ outdir, stackTraces: false });
   const stack = new Stack(app, 'Released');
-  const calls = tenants.map((name, index) => new AwsCall(stack, `Tenant${index}`, {
-    identity: [name],
-    onUpdate: call('updateItem', { Key: { id: { S: name } } }),
-    onDelete: call('deleteItem', { Key: { id: { S: name } } }),
-    resources: ['*'],
-  }));
+  const calls = tenants.map(
+    (name, index) =>
+      new AwsCall(stack, `Tenant${index}`, {
+        identity: [name],
+        onUpdate: call('updateItem', { Key: { id: { S: name } } }),
+        onDelete: call('deleteItem', { Key: { id: { S: name } } }),
+        resources: ['*'],
+      }),
+  );
   const settings = new AwsCall(stack, settingsId, {
-    onUpdate: { ...call('updateItem', { Key: { id: { S: 'settings' } } }), physicalResourceId: PhysicalResourceId.of('settings') },
+    onUpdate: {
+      ...call('updateItem', { Key: { id: { S: 'settings' } } }),
+      physicalResourceId: PhysicalResourceId.of('settings'),
+    },
     onDelete: call('deleteItem', { Key: { id: { S: new PhysicalResourceIdReference() } } }),
     resources: ['*'],
   });

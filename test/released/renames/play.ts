@@ -20,12 +20,15 @@ const isStoring = command === 'store';
 let rows: Record<string, string> = {};
 const STORED = { blue: 'data', green: 'data', settings: 'data' };
 
-const dynamoDb = createServer((request, response) => void text(request).then((body) => {
-  const id: string = JSON.parse(body).Key.id.S;
-  if (String(request.headers['x-amz-target']).endsWith('.DeleteItem')) delete rows[id];
-  else rows[id] ??= isStoring ? 'data' : 'empty';
-  response.end('{}');
-}));
+const dynamoDb = createServer(
+  (request, response) =>
+    void text(request).then((body) => {
+      const id: string = JSON.parse(body).Key.id.S;
+      if (String(request.headers['x-amz-target']).endsWith('.DeleteItem')) delete rows[id];
+      else rows[id] ??= isStoring ? 'data' : 'empty';
+      response.end('{}');
+    }),
+);
 
 async function play(name: string): Promise<void> {
   const deployed = path.join(DEPLOYED, name);
@@ -37,7 +40,7 @@ async function play(name: string): Promise<void> {
     lambda: { environment: { AWS_ENDPOINT_URL: `http://127.0.0.1:${port}`, AWS_EC2_METADATA_DISABLED: 'true' } },
     pauseScale: 0.01,
     failures: ({ logicalId, operation }) =>
-      (isLastToFail && logicalId === 'Last' && operation === 'Update' ? 'no capacity' : undefined),
+      isLastToFail && logicalId === 'Last' && operation === 'Update' ? 'no capacity' : undefined,
   };
   const cloudFormation = isStoring
     ? new LocalCloudFormation(synth(path.join(deployed, 'assembly'), {}), options)
@@ -47,7 +50,8 @@ async function play(name: string): Promise<void> {
     console.log([`renames ${name}`, rule, result.status, result.reason].join(' | '));
     deepStrictEqual([result.status, rows], [status, wanted]);
   };
-  const upgraded = (variation: Variation = {}): string => synth(mkdtempSync(path.join(__dirname, 'assembly-')), variation);
+  const upgraded = (variation: Variation = {}): string =>
+    synth(mkdtempSync(path.join(__dirname, 'assembly-')), variation);
   try {
     if (isStoring) {
       await deploy(path.join(deployed, 'assembly'), 'CREATE_COMPLETE', STORED, 'the rows are created');

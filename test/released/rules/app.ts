@@ -1,4 +1,4 @@
-/** Jobs that connect to a database, as they were written for 0.4.0. */
+/** Jobs that connect to a database. */
 import { mkdtempSync } from 'node:fs';
 import * as path from 'node:path';
 import { App, NestedStack, Stack } from 'aws-cdk-lib';
@@ -49,8 +49,14 @@ export const ARRANGEMENTS: Readonly<Record<string, Arrangement>> = {
       clients.addEgressRule(vpc, POSTGRES);
     },
   },
-  'only an ingress rule': { stacks: 'One One One One', addRules: (clients, servers) => servers.addIngressRule(clients, POSTGRES) },
-  'a wider egress rule': { stacks: 'One One One One', addRules: (clients) => clients.addEgressRule(ec2.Peer.anyIpv4(), POSTGRES) },
+  'only an ingress rule': {
+    stacks: 'One One One One',
+    addRules: (clients, servers) => servers.addIngressRule(clients, POSTGRES),
+  },
+  'a wider egress rule': {
+    stacks: 'One One One One',
+    addRules: (clients) => clients.addEgressRule(ec2.Peer.anyIpv4(), POSTGRES),
+  },
   'a repeated egress rule': REPEATED,
   'a repeated egress rule in one of two groups': { ...REPEATED, groups: 'two' },
 };
@@ -74,7 +80,9 @@ export function synth({ stacks: names, groups, addRules, options, edit }: Arrang
   const others = groups === 'two' ? [new ec2.SecurityGroup(at(1), 'Other', limited)] : [];
   const servers = new ec2.SecurityGroup(at(2), 'Servers', { vpc });
   const engine = rds.DatabaseInstanceEngine.POSTGRES;
-  const database = JobDatabase.fromInstance(new rds.DatabaseInstance(at(2), 'Database', { engine, vpc, securityGroups: [servers] }));
+  const database = JobDatabase.fromInstance(
+    new rds.DatabaseInstance(at(2), 'Database', { engine, vpc, securityGroups: [servers] }),
+  );
   addRules?.(clients, servers, ec2.Peer.ipv4('10.0.0.0/16'));
   const securityGroups = groups === 'none' ? undefined : [clients, ...others];
   const handler = ProviderHandler.fromPython(path.join(__dirname, '../jobs/code/python/index.py'));
@@ -82,12 +90,16 @@ export function synth({ stacks: names, groups, addRules, options, edit }: Arrang
   edit?.(at(3));
 
   const entries = [...stacks].flatMap(([name, stack]) =>
-    Object.entries<Resource>(Template.fromStack(stack).toJSON().Resources ?? {}).flatMap(([id, resource]): [string, Resource][] => {
-      const { Type, Properties = {}, DeletionPolicy } = resource;
-      const { version, job, rerunOn } = Properties;
-      if (Type === 'Custom::DeployTask') return [[`${name}/${id}`, { Type, Properties: { version, job, rerunOn } }]];
-      return Type.startsWith('AWS::EC2::SecurityGroup') ? [[`${name}/${id}`, { Type, Properties, DeletionPolicy }]] : [];
-    }),
+    Object.entries<Resource>(Template.fromStack(stack).toJSON().Resources ?? {}).flatMap(
+      ([id, resource]): [string, Resource][] => {
+        const { Type, Properties = {}, DeletionPolicy } = resource;
+        const { version, job, rerunOn } = Properties;
+        if (Type === 'Custom::DeployTask') return [[`${name}/${id}`, { Type, Properties: { version, job, rerunOn } }]];
+        return Type.startsWith('AWS::EC2::SecurityGroup')
+          ? [[`${name}/${id}`, { Type, Properties, DeletionPolicy }]]
+          : [];
+      },
+    ),
   );
   return JSON.parse(JSON.stringify(Object.fromEntries(entries)));
 }

@@ -22,14 +22,18 @@ const RETAINED = 'retained';
 
 /** Runs the manual's sample in the task's stack. */
 function retainRules(stack: Stack): void {
-  const sample = readFileSync(PAGE, 'utf8').split(/```\w*/).find((block) => block.includes('applyRemovalPolicy'));
+  const sample = readFileSync(PAGE, 'utf8')
+    .split(/```\w*/)
+    .find((block) => block.includes('applyRemovalPolicy'));
   ok(sample);
   const { code } = transformSync(sample.replaceAll('(this)', '(stack)'), { loader: 'ts', format: 'cjs' });
   new Function('stack', 'require', code)(stack, require);
 }
 
 const isRepeated = ([id, { Type, Properties }]: [string, Resource]): boolean =>
-  id.startsWith('One/Clients') && Type === 'AWS::EC2::SecurityGroupEgress' && Properties.Description === 'The job of a DeployTask';
+  id.startsWith('One/Clients') &&
+  Type === 'AWS::EC2::SecurityGroupEgress' &&
+  Properties.Description === 'The job of a DeployTask';
 
 /** Writes one stack with only the groups and their rules. */
 function writeAssembly(resources: Resources): string {
@@ -39,7 +43,10 @@ function writeAssembly(resources: Resources): string {
     if (Type === 'Custom::DeployTask') continue;
     const ports = { FromPort: 5432, ToPort: 5432 };
     const properties = { ...Properties, ...(Type === 'AWS::EC2::SecurityGroup' ? { VpcId: 'vpc-1' } : ports) };
-    new CfnResource(stack, id.replace('One/', ''), { type: Type, properties }).addOverride('DeletionPolicy', DeletionPolicy);
+    new CfnResource(stack, id.replace('One/', ''), { type: Type, properties }).addOverride(
+      'DeletionPolicy',
+      DeletionPolicy,
+    );
   }
   return app.synth().directory;
 }
@@ -74,11 +81,14 @@ async function main([command, version = '']: string[]): Promise<void> {
     mkdirSync(path.join(DEPLOYED, version), { recursive: true });
     return writeFileSync(path.join(DEPLOYED, version, 'rules.json'), `${JSON.stringify(stored, undefined, 1)}\n`);
   }
-  const read = (name: string): Record<string, Resources> => JSON.parse(readFileSync(path.join(DEPLOYED, name, 'rules.json'), 'utf8'));
+  const read = (name: string): Record<string, Resources> =>
+    JSON.parse(readFileSync(path.join(DEPLOYED, name, 'rules.json'), 'utf8'));
   for (const name of readdirSync(DEPLOYED)) {
     const { [RETAINED]: _, ...stored } = read(name);
     for (const [arrangement, resources] of Object.entries(stored)) {
-      const kept = Object.entries(resources).filter((entry) => !(arrangement.includes('repeated') && isRepeated(entry)));
+      const kept = Object.entries(resources).filter(
+        (entry) => !(arrangement.includes('repeated') && isRepeated(entry)),
+      );
       deepStrictEqual(current[arrangement], Object.fromEntries(kept), `${name}: ${arrangement}`);
     }
     console.log(`rules ${name} | each rule keeps its logical ID and its stack, and each job its version`);

@@ -1,10 +1,17 @@
-/** Handlers that store short marks, and jobs with a database, in both languages, as they were written for 0.9.0. */
+/** Handlers that store short marks, and jobs with a database, in both languages. */
 import * as path from 'node:path';
 import { App, CfnResource, Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as rds from 'aws-cdk-lib/aws-rds';
 import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
-import { DeployTask, Job, JobDatabase, ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
+import {
+  DeployTask,
+  Job,
+  JobDatabase,
+  ProviderHandler,
+  ResourceProvider,
+  TypedCustomResource,
+} from 'cdk-custom-resource-kit';
 
 const locate = (file: string): string => path.join(__dirname, file);
 

@@ -1,4 +1,4 @@
-/** Resources and jobs in both languages, with an omitted element and a stand-in, as they were written for 0.8.0. */
+/** Resources and jobs in both languages, with an omitted element and a stand-in. */
 import * as path from 'node:path';
 import { App, Aws, CfnCondition, CfnOutput, CfnResource, Fn, Stack } from 'aws-cdk-lib';
 import { host } from './contract';

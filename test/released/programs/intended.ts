@@ -1,0 +1,8 @@
+/** A difference that an upgrade from the last release makes on purpose. The upgrade page has a step for each. */
+export interface Intended {
+  /** As compare.ts prints it, such as `website/Website.template.json Resources.Site.Properties.prefix`. */
+  readonly place: string;
+  readonly reason: string;
+}
+
+export const INTENDED: readonly Intended[] = [];

@@ -1,0 +1,56 @@
+#!/usr/bin/env bash
+# Checks that the examples of the last release compile with the package that `npm run package` built, and that both
+# packages give them the same templates. The working folder is dist/released-programs.
+set -euo pipefail
+
+# 0.11.0. RELEASING.md has the step that changes it.
+readonly LAST_RELEASE=0f4215b462ffeea690f4ad0398aa5ae4e2205749
+
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+root=$(cd "$here/../../.." && pwd)
+release=$root/dist/releases/$LAST_RELEASE
+work=$root/dist/released-programs
+export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=20 CDK_VALIDATION=false
+
+# install SIDE PACKAGES: creates a project with the examples. Both sides have the same versions of all other packages.
+install() {
+  mkdir -p "$work/$1/node_modules"
+  cd "$work/$1"
+  cp -r "$release/examples" "$here/../tsconfig.json" .
+  cp "$here/library-app.ts.txt" examples/jsii-library/app.ts
+  echo '{ "private": true }' >package.json
+  ln -s "$root"/node_modules/* node_modules
+  tar -xzf "$2"/js/*.tgz -C node_modules
+  mv node_modules/package node_modules/cdk-custom-resource-kit
+  "$work/.venv/bin/pip" install "${pip[@]}" --no-deps --target wheels "$2"/python/*.whl
+  (cd examples/jsii-library && PATH=$root/node_modules/.bin:$PATH npm run --silent bundle -- --log-level=error)
+}
+
+# synth SIDE: writes each example's assembly into its cdk.out.
+synth() {
+  local folder
+  for folder in "$work/$1"/examples/*/; do
+    cd "$folder"
+    if [ -f app.py ]; then
+      CDK_OUTDIR=cdk.out PYTHONPATH=$work/$1/wheels "$work/.venv/bin/python" app.py
+    else
+      CDK_OUTDIR=cdk.out node --require tsx/cjs app.ts
+    fi
+  done
+}
+
+"$here/build-release.sh" "$LAST_RELEASE" "$release"
+
+rm -rf "$work"
+pip=(--quiet --disable-pip-version-check --no-compile)
+python3 -m venv "$work/.venv"
+"$work/.venv/bin/pip" install "${pip[@]}" --requirement "$here/../python-app/requirements.txt"
+install before "$release"
+install after "$root/dist"
+
+node "$root/node_modules/typescript/bin/tsc" --project "$work/after"
+synth before
+synth after
+
+cd "$root"
+node --require tsx/cjs "$here/compare.ts" "$work/before/examples" "$work/after/examples"

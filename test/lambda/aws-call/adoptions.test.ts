@@ -26,12 +26,12 @@ function anAccount(name = 'taken', access?: Account['access']): Account {
 const listNames = (): string[] => [...Account.current.things.keys()].sort();
 
 const WITHOUT_ID = { physicalResourceId: undefined };
-const listed = (shape: Shape): Shape => ({ ...shape, replaceOn: ['Name'] });
+const declare = (shape: Shape): Shape => ({ ...shape, isDeclared: true });
 
 /** Deployments from `blue` to another name. */
 const CHANGES: [string, (name: string) => [Shape, Shape]][] = [
   ['a rename', (name) => [anAdopter('blue'), anAdopter(name)]],
-  ['a new value in replaceOn', (name) => [listed(anAdopter('blue', WITHOUT_ID)), listed(anAdopter(name, WITHOUT_ID))]],
+  ['a new identity', (name) => [declare(anAdopter('blue', WITHOUT_ID)), declare(anAdopter(name, WITHOUT_ID))]],
   ['a new resource', (name) => [SECRET, { ...anAdopter(name), constructId: 'Second' }]],
 ];
 

@@ -16,8 +16,15 @@ import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
+import { Construct } from 'constructs';
 import * as fc from 'fast-check';
-import { OutputType, ResourceProvider, TypedCustomResource, TypedCustomResourceProps } from '../../../src';
+import {
+  IResourceProvider,
+  OutputType,
+  ResourceProvider,
+  TypedCustomResource,
+  TypedCustomResourceProps,
+} from '../../../src';
 import { SEED } from '../../support/fuzz';
 import {
   anApp,
@@ -455,6 +462,22 @@ describe('provider', () => {
     const users = new Stack(app, 'Users', { env: { account, region: own } });
     return () => aResource(users, { provider: aProvider(providers, { functionName: 'users' }) });
   }
+
+  test("of the app's own needs only a token and a principal, which receives the grants of its resources", () => {
+    class CompanyProvider extends Construct implements IResourceProvider {
+      public readonly serviceToken = 'arn:aws:lambda:us-east-1:123456789012:function:Company';
+      public readonly grantPrincipal = iam.Role.fromRoleName(this, 'Role', 'company-provider');
+    }
+    const stack = aStack();
+    const provider = new CompanyProvider(stack, 'Provider');
+
+    const user = aResource(stack, { provider });
+    iam.Grant.addToPrincipal({ grantee: user, actions: ['sqs:SendMessage'], resourceArns: ['*'] });
+
+    const { User, ...others } = getResources(stack);
+    expect(User?.Properties.ServiceToken).toBe(provider.serviceToken);
+    expect(Object.values(others).map(({ Properties }) => Properties.Roles)).toEqual([['company-provider']]);
+  });
 
   test('that is a function is an error, because some languages do not check types', () => {
     const stack = aStack();

@@ -199,9 +199,19 @@ test.each<[string, Partial<Shape>[], string]>([
     'deployed | DeleteSecret |',
   ],
   [
-    'identity takes the place of replaceOn without a call',
-    [{ replaceOn: ['Name'] }, { replaceOn: undefined, ...DECLARE }],
+    'identity takes the place of a listed parameter without a call',
+    [{ listed: 'Name' }, { listed: undefined, ...DECLARE }],
     'deployed | | blue=small',
+  ],
+  [
+    'a rename after that replaces the thing',
+    [{ listed: 'Name' }, { listed: undefined, ...DECLARE }, GREEN],
+    'deployed | CreateSecret DeleteSecret | green=small',
+  ],
+  [
+    'a rename together with that fails before any call',
+    [{ listed: 'Name' }, { listed: undefined, ...GREEN, ...DECLARE }],
+    'rolled back | | blue=small',
   ],
   [
     'a rename that also adds identity fails before any call',

@@ -30,7 +30,6 @@ const OUT_OF_REACH = [
   'nothing-to-compare',
   'overwritten-in-place',
   'unsafe-replacement',
-  'replace-on',
   'moved',
   'runs-again',
   'id-is-a-name',

@@ -19,6 +19,15 @@ function inRegion(region: string): Partial<Shape> {
   return { props: { onCreate: onCreate && { ...onCreate, region }, onDelete: onDelete && { ...onDelete, region } } };
 }
 
+/** Only the creation names the Region, so `onDelete` is the same for the old and the new thing. */
+function movedAlone(name: 'onCreate' | 'onUpdate', region: string, shape: Partial<Shape> = {}): Partial<Shape> {
+  const { onCreate } = buildCalls({ ...BLUE, ...shape });
+  return { ...shape, props: { onCreate: undefined, [name]: onCreate && { ...onCreate, region } } };
+}
+
+/** IAM has the same things in every Region. */
+const POLICY = { family: 'policy' } as const;
+
 /** The service has chosen the name, and the calls have only its ID. */
 const generated = (Description: string): Partial<Shape> => ({
   props: {
@@ -35,19 +44,17 @@ const STORIES: Record<string, Story> = {
     endsWithout: 'rolled back | | sa-east-1/blue=small',
   },
   'overwritten-in-place': {
-    versions: [{ family: 'item', calls: 'onUpdate', replaceOn: ['Item'] }, LARGE],
-    ends: 'deployed | PutItem | blue=large',
+    versions: [
+      movedAlone('onUpdate', 'sa-east-1', POLICY),
+      movedAlone('onUpdate', 'eu-west-1', { ...POLICY, ...LARGE }),
+    ],
+    ends: 'deployed | PutRolePolicy | blue=large',
     endsWithout: 'rolled back | | blue=small',
   },
   'unsafe-replacement': {
-    versions: [{ family: 'item', replaceOn: ['Item'] }, LARGE],
-    ends: 'rolled back | | blue=small',
-    endsWithout: 'rolled back | PutItem | blue=large',
-  },
-  'replace-on': {
-    versions: [{ replaceOn: ['Name'] }, GREEN],
-    ends: 'deployed | CreateSecret DeleteSecret | green=small',
-    endsWithout: 'rolled back | | blue=small',
+    versions: [movedAlone('onCreate', 'sa-east-1'), movedAlone('onCreate', 'eu-west-1')],
+    ends: 'rolled back | | sa-east-1/blue=small',
+    endsWithout: 'deployed | CreateSecret | eu-west-1/blue=small sa-east-1/blue=small',
   },
   moved: {
     versions: [inRegion('sa-east-1'), inRegion('eu-west-1')],
@@ -75,15 +82,15 @@ const STORIES: Record<string, Story> = {
     endsWithout: 'deployed | | blue=small',
   },
   'id-is-a-name': {
-    versions: [{ id: 'name' }, { replaceOn: ['Name'] }, GREEN],
+    versions: [{ id: 'name', listed: 'Name' }, { listed: undefined }, GREEN],
     access: 'denied',
     ends: 'deployed | CreateSecret DeleteSecret | green=small',
     endsWithout: 'deployed | | blue=small',
   },
   deployment: {
-    versions: [{}, { replaceOn: ['Name'] }, GREEN],
-    ends: 'deployed | CreateSecret DeleteSecret | green=small',
-    endsWithout: 'deployed | | blue=small',
+    versions: [inRegion('sa-east-1'), inRegion('eu-west-1')],
+    ends: 'deployed | CreateSecret DeleteSecret | eu-west-1/blue=small',
+    endsWithout: 'deployed | | sa-east-1/blue=small',
   },
   'rename-without-update': {
     versions: [{ family: 'policy', id: 'name' }, { props: toOtherRole() }],
@@ -267,11 +274,6 @@ test.each<[string, Partial<Shape>[], string]>([
     'deployed | | blue=small',
   ],
   [
-    'a new version of the invoked function deletes nothing, even in replaceOn',
-    [{ family: 'tenant', replaceOn: ['FunctionName'] }, { version: 2 }],
-    'rolled back | | blue=small',
-  ],
-  [
     'a new setting calls nothing if onDelete still sends the ID',
     [{ family: 'tenant', id: 'name', settingOnDelete: 'small' }, LARGE],
     'deployed | | blue=small',
@@ -390,16 +392,6 @@ describe('following the advice works', () => {
       /^deployed . CreateSecret DeleteSecret . green=small . Name=green$/,
     ],
     [
-      'identity instead of a replaceOn that could delete both things',
-      [
-        { ...UPDATES, family: 'item', replaceOn: ['Item'] },
-        LARGE,
-        { setting: 'small', replaceOn: undefined, isDeclared: true },
-        LARGE,
-      ],
-      /^deployed . UpdateItem . blue=large$/,
-    ],
-    [
       'identity for a call that may have to run again',
       [{ family: 'item', id: 'name', deletesBy: undefined }, GREEN, { names: ['blue'], isDeclared: true }, GREEN],
       /^deployed . PutItem . blue=small green=small$/,
@@ -432,10 +424,12 @@ test('a rollback that has a change to undo fails if its call is rejected', async
 
 describe.each(['granted', 'denied', 'unreachable'] as const)('if CloudFormation is %s', (access) => {
   test.each<[string, Partial<Shape>[]]>([
-    ['a rename without replaceOn', [{}, GREEN]],
+    ['a rename without identity', [{}, GREEN]],
     ['a change in a payload', [{ family: 'tenant' }, GREEN]],
-    ['a replacement that could delete both things', [{ family: 'item', replaceOn: ['Item'] }, LARGE]],
-    ['such a replacement after an edit of replaceOn', [{ family: 'item' }, { replaceOn: ['Item'] }, LARGE]],
+    [
+      'a replacement that could delete both things',
+      [movedAlone('onCreate', 'sa-east-1'), movedAlone('onCreate', 'eu-west-1')],
+    ],
     ['an invalid call', [{}, { hasTypo: true }]],
     ['an invalid call in a move', [inRegion('sa-east-1'), { ...inRegion('eu-west-1'), hasTypo: true }]],
     ['lost secret outputs', [{ outputPaths: ['Name'], props: { secretOutputs: ['Name'] } }, { option: true }]],
@@ -453,20 +447,14 @@ describe('without CloudFormation, an ARN as the ID tells a deployment from its r
     const SecretId = more.deletesBy === 'id' ? new PhysicalResourceIdReference() : Name;
     return { ...BLUE, ...more, props: { onCreate, onDelete: secret('deleteSecret', { SecretId }, { region }) } };
   };
-  const listed = { replaceOn: ['Name'] };
   const byId = { deletesBy: 'id' } as const;
 
   test.each<[string, Shape[], string]>([
     ['a move', [withArn('blue'), withArn('blue', {}, 'eu-west-1')], 'eu-west-1/blue'],
     [
-      'a rename after an edit of replaceOn',
-      [withArn('blue'), withArn('blue', listed), withArn('green', listed)],
-      'green',
-    ],
-    [
-      'such a rename of a thing that is deleted by its ID',
-      [withArn('blue', byId), withArn('blue', { ...byId, ...listed }), withArn('green', { ...byId, ...listed })],
-      'green',
+      'a move of a thing that is deleted by its ID',
+      [withArn('blue', byId), withArn('blue', byId, 'eu-west-1')],
+      'eu-west-1/blue',
     ],
   ])('%s fails and rolls back, and works once the function has access', async (_name, shapes, created) => {
     const account = (Account.current = new Account('unreachable'));

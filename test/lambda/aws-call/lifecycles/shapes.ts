@@ -55,7 +55,8 @@ export interface Shape {
   readonly version?: number;
   /** Counts the syntheses, for IDs that are a time. */
   readonly hour?: number;
-  readonly replaceOn?: string[];
+  /** The parameter that a template from before 0.12.0 has listed in `thing`. */
+  readonly listed?: string;
   /** Whether the names are in `identity`. */
   readonly isDeclared?: boolean;
   readonly constructId?: string;

@@ -31,8 +31,8 @@ beforeEach(() => {
 afterEach(() => jest.restoreAllMocks());
 
 const create = (overrides: object = {}) => aCreate({ ResponseURL: server.url, ...overrides });
-const invoke = async (event: unknown) =>
-  handler(event, { ...aContext(), invokedFunctionArn: `${RESPONDER_ARN}:$LATEST` });
+const invoke = async (event: unknown, remainingMs?: number) =>
+  handler(event, { ...aContext(remainingMs), invokedFunctionArn: `${RESPONDER_ARN}:$LATEST` });
 
 /** Reports a pending Create, and returns the input of the execution that the responder starts. */
 async function startPolling(): Promise<Execution> {
@@ -59,6 +59,17 @@ test("where other accounts may send requests, a host that is not CloudFormation'
   await invoke(aSuccess(create(), SUCCEEDED));
 
   expect(server.puts).toEqual([]);
+});
+
+test.each([
+  ['an invocation', async () => aSuccess(create(), SUCCEEDED)],
+  ['a poll', async () => ({ ...(await startPolling()), result: { Payload: SUCCEEDED } })],
+])('in the last second before its own deadline, the responder does not retry the response of %s', async (_, report) => {
+  server.reply(503, 200);
+
+  await expect(invoke(await report(), 1_000)).rejects.toThrow('could not be delivered');
+
+  expect(server.puts).toHaveLength(1);
 });
 
 describe('a pending request', () => {

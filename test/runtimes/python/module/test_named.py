@@ -1,16 +1,20 @@
 """What is particular to `NamedHandler` in Python. test/lifecycles/scenarios plays its lifecycles in both languages."""
 
 import enum
+import json
 import re
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
 import pytest
 from custom_resource_kit import Found, NamedHandler, Request, Result
 from custom_resource_kit._wire import UNKNOWN
 from custom_resource_kit.testing import DeploymentFailed, LocalResource
+
+ERRORS = json.loads((Path(__file__).parents[3] / "lambda/runtime/define/named/conflicts.json").read_bytes())
 
 
 class Service:
@@ -173,6 +177,17 @@ def test_a_conflict_keeps_and_names_the_thing_of_a_second_delivery(service: Serv
     with pytest.raises(DeploymentFailed, match=r'^"a" was not deleted, because this request may not have created it'):
         service.declare(apply=apply).create(name="a")
     assert list(service.marks) == ["a"]
+
+
+@pytest.mark.parametrize("message", [*ERRORS["conflicts"], *ERRORS["otherErrors"]])
+def test_a_failed_apply_keeps_the_new_thing_only_if_a_word_reports_a_conflict(service: Service, message: str) -> None:
+    def apply(request: Request[Any], found: Found | None) -> None:
+        service.apply(request, found)
+        raise ValueError(message)
+
+    with pytest.raises(DeploymentFailed):
+        service.declare(apply=apply).create(name="a")
+    assert ("a" in service.marks) == (message in ERRORS["conflicts"])
 
 
 @pytest.mark.parametrize("is_adopted", [False, True])

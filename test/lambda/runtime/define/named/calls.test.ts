@@ -1,4 +1,5 @@
 /** What the runtime does around the `find` and the `apply` of a thing that did not exist. */
+import { conflicts, otherErrors } from './conflicts.json';
 import { aService, hang, listWarnings, type Methods, type Thing } from './support';
 
 describe('a failure of apply', () => {
@@ -66,6 +67,27 @@ describe('a failure of apply', () => {
       '"b" was not deleted, because this request may not have created it. If it is new and unused',
     );
     expect(listNames()).toEqual(['a', 'b']);
+  });
+
+  describe('after it has created the thing', () => {
+    async function listKept(message: string): Promise<string[]> {
+      const { listNames, methods, declare } = aService();
+      const apply: Methods['apply'] = async (request, found) => {
+        await methods.apply(request, found);
+        throw new Error(message);
+      };
+
+      await declare({ apply }).create({ name: 'a' });
+      return listNames();
+    }
+
+    test.each(conflicts)('keeps it if a single word reports a conflict: %s', async (message) => {
+      expect(await listKept(message)).toEqual(['a']);
+    });
+
+    test.each(otherErrors)('deletes it if a word only resembles a conflict: %s', async (message) => {
+      expect(await listKept(message)).toEqual([]);
+    });
   });
 
   test('that reports a conflict keeps a retained thing that find has missed', async () => {

@@ -131,6 +131,15 @@ describe('find', () => {
     expect(await declare({ find }).create({ name: 'a' })).toMatchObject({ status: 'SUCCESS' });
   });
 
+  test('may return null for a missing thing', async () => {
+    const { things, listNames, declare } = aService();
+    const find = () => (things.get('a') ?? null) as Thing;
+
+    const { status } = await declare({ find }).create({ name: 'a' });
+
+    expect([status, listNames()]).toEqual(['SUCCESS', ['a']]);
+  });
+
   test('that returns after the deadline is not followed by apply', async () => {
     const apply = jest.fn();
     const find: Methods['find'] = async ({ signal }) =>

@@ -53,7 +53,7 @@ function addEverydayTests(project: awscdk.AwsCdkConstructLibrary): void {
 
 function addFurtherTests(project: awscdk.AwsCdkConstructLibrary): void {
   project.addTask('test:mutation', {
-    description: 'Measures the tests of the code that decides deletions, responses and masking. Not part of the gate',
+    description: 'Measures the tests of deletions, responses, masking and grants. Not part of the gate',
     steps: [{ exec: 'scripts/check/mutate.sh', receiveArgs: true }],
   });
 

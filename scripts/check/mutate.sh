@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Measures the tests of the code that decides what is deleted, which response is sent and what is masked. Stryker
-# changes one expression at a time, in a copy of the sources, and lists the changes that no test notices. The report is
-# coverage/mutation/index.html.
+# Measures the tests of the code that decides what is deleted, which response is sent, what is masked and what is
+# granted. Stryker changes one expression at a time, in a copy of the sources, and lists the changes that no test
+# notices. The report is coverage/mutation/index.html.
 #
 #   scripts/check/mutate.sh                                      every file in scripts/mutation/stryker.json
 #   scripts/check/mutate.sh --mutate lambda/s3/folder/plan.ts    Stryker receives all arguments

@@ -13,8 +13,14 @@ export const strykerPlugins = [
   { kind: 'Checker', name: 'sample', factory: createSampler },
 ];
 
-/** The suites that count for every mutant, besides those in the folder that mirrors its source. */
+/** The suites that count for every mutant outside src/, besides those in the folder that mirrors its source. */
 const SHARED_FOLDERS = ['test/lambda/contract/', 'test/lifecycles/scenarios/'];
+
+/** The same for src/. These suites check the grants of several constructs. */
+const SHARED_BY_CONSTRUCTS = ['test/src/composition/', 'test/src/partitions.test.ts'];
+
+/** Some of src/provider/permissions is used only by the ready-made resources. */
+const USERS_OF_PERMISSIONS = ['test/src/aws-call/', 'test/src/deploy-task/', 'test/src/s3/'];
 
 /** Much of lambda/shared is tested through the functions that use it. */
 const USERS_OF_SHARED = ['test/lambda/protocol.test.ts', 'test/lambda/responder/', 'test/lambda/runtime/'];
@@ -68,9 +74,14 @@ function listTestFiles({ sandboxFileName, testFilter }) {
 }
 
 function listFolders(source) {
-  const [top, part] = relative('.', source).split('/');
-  const users = top === 'lambda' && part === 'shared' ? USERS_OF_SHARED : [];
-  return [`test/${top}/${part}/`, ...users, ...SHARED_FOLDERS];
+  const path = relative('.', source);
+  const [top, part] = path.split('/');
+  return [
+    `test/${top}/${part}/`,
+    ...(path.startsWith('lambda/shared/') ? USERS_OF_SHARED : []),
+    ...(path.startsWith('src/provider/permissions/') ? USERS_OF_PERMISSIONS : []),
+    ...(top === 'src' ? SHARED_BY_CONSTRUCTS : SHARED_FOLDERS),
+  ];
 }
 
 /** Stryker numbers the mutants in the order of the source, and leaves those that a checker rejects out of the score. */

@@ -9,7 +9,7 @@ const USING_DEV_DEPENDENCIES = [
   '**/test/**',
   '**/bench/**',
   '**/scripts/**',
-  'src/packaging/python/**',
+  'src/packaging/{node,python}/**',
   'lambda/**',
   'local/**',
   'examples/**',

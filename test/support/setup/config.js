@@ -4,6 +4,8 @@ const { join } = require('node:path');
 const SUPPORT = '<rootDir>/test/support';
 // esbuild removes types twenty times as fast as ts-jest. `check:types` checks them.
 const TRANSFORM = `${SUPPORT}/transform.js`;
+// These packages have no CommonJS build.
+const ES_MODULES = 'ky|mime|@exodus/bytes';
 // In Jest's sandbox, each lookup of a global variable is slow.
 const INJECTED_GLOBALS = ['Array', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Set', 'String', 'Symbol'];
 
@@ -17,9 +19,8 @@ const INJECTED_GLOBALS = ['Array', 'JSON', 'Map', 'Math', 'Number', 'Object', 'S
 function createJestConfig({ inProcess = false, quickSynthesis = false, sharedCdk = true, ...options }) {
   const config = {
     rootDir: join(__dirname, '..', '..', '..'),
-    // ky and mime are ECMAScript modules.
-    transform: { '^.+\\.ts$': TRANSFORM, '/node_modules/(ky|mime)/.+\\.js$': TRANSFORM },
-    transformIgnorePatterns: ['/node_modules/(?!(ky|mime)/)'],
+    transform: { '^.+\\.ts$': TRANSFORM, [`/node_modules/(${ES_MODULES})/.+\\.js$`]: TRANSFORM },
+    transformIgnorePatterns: [`/node_modules/(?!(${ES_MODULES})/)`],
     setupFiles: [`${SUPPORT}/setup/own-cache.ts`],
     clearMocks: true,
   };

@@ -1,10 +1,17 @@
 /** Decodes a file that the user has written. */
-import { isUtf8 } from 'node:buffer';
+import { getBOMEncoding, TextDecoder } from '@exodus/bytes/encoding-lite.js';
 
-/** Windows PowerShell writes UTF-16 for `>`, and its code page for `Set-Content`. The decoder removes a byte order mark. */
-export function decodeText(bytes: Buffer): string {
-  const utf16 = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
-  const decoder = new TextDecoder(utf16 ?? (isUtf8(bytes) ? 'utf-8' : 'windows-1252'));
-  // Without `stream`, many versions of Node.js lose `€` and `’`: https://github.com/nodejs/node/issues/56542
-  return decoder.decode(bytes, { stream: true }).replace(/\r\n?/g, '\n');
+/**
+ * Honors a byte order mark, because Windows PowerShell writes UTF-16 for `>`.
+ *
+ * @throws for another encoding, whose characters would reach the handler as U+FFFD
+ */
+export function decodeText(bytes: Uint8Array): string {
+  const encoding = getBOMEncoding(bytes) ?? 'utf-8';
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n');
+  } catch (cause) {
+    const fix = 'Save it as UTF-8. In PowerShell, add -Encoding utf8 to Set-Content.';
+    throw new Error(`It is not valid ${encoding.toUpperCase()}. ${fix}`, { cause });
+  }
 }

@@ -51,7 +51,8 @@ export function hasSameProperties({ properties }: DeployedResource, { sent }: Ex
 function readStacks(folder: string, file: string): readonly StackState[] {
   try {
     // Reading a named pipe would block.
-    const json = statSync(join(folder, file)).isFile() ? readFileSync(join(folder, file), 'utf8') : '';
+    if (!statSync(join(folder, file)).isFile()) return [];
+    const json = new TextDecoder().decode(readFileSync(join(folder, file)));
     return (json.includes(FORMAT_PREFIX) ? parseState(json, folder)?.stacks : undefined) ?? [];
   } catch {
     // The user has not named this file, so it may be anything. No command could use it as a state file either.

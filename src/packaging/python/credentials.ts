@@ -1,5 +1,6 @@
 /** Keeps the token of a private index out of assets and errors. */
 import * as path from 'path';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { splitTables } from './text-files';
 
 /** The user and password of a URL, unless they are only a variable, or a user for whom a keyring has the password. */
@@ -29,7 +30,7 @@ export function isInstallerFile(name: string): boolean {
 
 /** A file without a token keeps its bytes, and so the asset keeps its hash. */
 export function removeTokens(name: string, contents: Uint8Array): Uint8Array {
-  const encoding = contents[0] === 0xff && contents[1] === 0xfe ? 'utf16le' : 'latin1';
+  const encoding = getBOMEncoding(contents) === 'utf-16le' ? 'utf16le' : 'latin1';
   const text = Buffer.from(contents).toString(encoding);
   if (path.posix.basename(name) !== 'pyproject.toml') return Buffer.from(text.replace(TOKEN, ''), encoding);
   return Buffer.from(splitTables(text).map(removeFromTable).join(''), encoding);

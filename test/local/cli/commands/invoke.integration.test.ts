@@ -52,6 +52,14 @@ test.each([FILE, '-'])('an event that PowerShell wrote as UTF-16 reaches the fun
   expect(records(stdout).at(-1)).toMatchObject({ payload: { echo: { a: 'Köln' } } });
 });
 
+test('standard input in Windows-1252 is a usage error', async () => {
+  const stdin = Buffer.from('{"a":"Köln"}', 'latin1');
+
+  const { code, stderr } = await runProcess(['invoke', anApp(), 'Demo', 'Provider', '--event', '-'], { stdin });
+
+  expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining('input: It is not valid UTF-8.') });
+});
+
 test('the response goes to a local URL, never to the ResponseURL in the event', async () => {
   const { code, stdout } = await runCli(['invoke', anApp(), 'Demo', 'Provider', '--event', '-'], {
     stdin: JSON.stringify({ ...CREATE, ResourceProperties: { Size: 'big' } }),

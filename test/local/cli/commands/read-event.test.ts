@@ -16,9 +16,18 @@ test.each([
   ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${EVENT}`)],
   ['UTF-16, as PowerShell writes it for >', Buffer.from(`\uFEFF${EVENT}`, 'utf16le')],
   ['big-endian UTF-16', Buffer.from(`\uFEFF${EVENT}`, 'utf16le').swap16()],
-  ['Windows-1252, as Set-Content writes it', Buffer.from(EVENT.replace('€', '\x80'), 'latin1')],
 ])('an event in %s keeps its characters', async (_, bytes) => {
   expect(await read(bytes)).toEqual({ city: 'Köln', fare: '3 €' });
+});
+
+test('an event in Windows-1252 is rejected, instead of losing its characters', async () => {
+  await expect(read(Buffer.from('"Köln"', 'latin1'))).rejects.toThrow(
+    'event.json": It is not valid UTF-8. Save it as UTF-8. In PowerShell, add -Encoding utf8 to Set-Content.',
+  );
+});
+
+test('an event may contain the replacement character', async () => {
+  expect(await read('"\uFFFD"')).toBe('\uFFFD');
 });
 
 test.each([

@@ -82,12 +82,15 @@ test.each<[string, string | Buffer]>([
   ['a BOM and CRLF', `\uFEFF${YAML.replaceAll('\n', '\r\n')}`],
   ['UTF-16 LE', Buffer.from(`\uFEFF${YAML}`, 'utf16le')],
   ['UTF-16 BE', Buffer.from(`\uFEFF${YAML}`, 'utf16le').swap16()],
-  ["Windows' code page", Buffer.from(YAML, 'latin1')],
   ['a directive and markers', `%YAML 1.1\n---\n${YAML}...\n`],
   ['JSON with tabs', JSON_WITH_TABS],
   ['JSON with a repeated key', JSON_WITH_TABS.replace('"A"', '"A": 1, "A"')],
 ])('a file with %s has the same values', (_, source) => {
   expect(read(source)).toEqual({ A: 'é\nb\n' });
+});
+
+test("a file in Windows' code page is rejected", () => {
+  expect(() => read(Buffer.from(YAML, 'latin1'))).toThrow('not valid UTF-8');
 });
 
 test.each<[string, string, RegExp, string]>([

@@ -170,7 +170,7 @@ test('an event that is not JSON is not printed, because it may contain secrets',
 
   expect(code).toBe(2);
   expect(stderr).toBe(
-    'cdk-custom-resource-kit: --event: Standard input is not valid JSON, in line 1. Provide a single JSON value.\nFor usage, run npx cdk-custom-resource-kit invoke --help\n',
+    "cdk-custom-resource-kit: --event: Standard input is not valid JSON (Unexpected token 's'). Provide a single JSON value.\nFor usage, run npx cdk-custom-resource-kit invoke --help\n",
   );
 });
 

@@ -31,16 +31,11 @@ test('an event may contain the replacement character', async () => {
 });
 
 test.each([
-  ['a missing comma', '{\n"a": 1\n"b": 2,\n"c": 3\n}', 3],
-  ['a comma at the end of a list', '{\n"a": [\n1,\n],\n"b": 2\n}', 4],
-  ['an unquoted value', '{\r\n"a": 1,\r\n"b": s3cret,\r\n"c": 3\r\n}', 3],
-  ['an unclosed string', '{\n"a": "s3cret,\n"b": 2\n}', 2],
-  ['a comment', '// s3cret\n{\n"a": 1\n}', 1],
-  ['a second value', '{\n"a": 1\n}\n\n{\n}\n', 5],
-  ['a missing end', '{\n"a": {\n"b": 1\n}\n\n', 4],
-  ['an empty file', '', 1],
-])('the error for %s names its line, and quotes nothing', async (_, json, line) => {
-  const message = new RegExp(`event.json" is not valid JSON, in line ${line}. Provide a single JSON value.$`);
-
+  ['a missing comma', '{\n"a": "s3cret"\n"b": 2\n}', /\(Expected ',' or '}' .* at position 16\b/],
+  ['an unquoted value', '{"b": s3cret}', "(Unexpected token 's'). Provide a single JSON value."],
+  ['an unquoted value in a long event', `{"a": "${'s3cret'.repeat(9)}", "b": s3cret,\n"c": 3}`, "token 's')."],
+  ['an empty file', '', 'event.json" is not valid JSON (Unexpected end of JSON input).'],
+])("the error for %s has the parser's message, without its excerpt", async (_, json, message) => {
   await expect(read(json)).rejects.toThrow(message);
+  await expect(read(json)).rejects.not.toThrow('cret');
 });

@@ -49,11 +49,7 @@ test.each<[string, string, Record<string, string | object>]>([
     'src',
     { 'tsconfig.json': '\uFEFF{ // a\r\n"compilerOptions": { /* b */ "customConditions": ["source",], },\r\n}' },
   ],
-  [
-    'a chain',
-    'src',
-    { 'app/tsconfig.json': { extends: '..\\a' }, 'a.json': { extends: './b.json' }, 'b.json': SOURCE },
-  ],
+  ['a chain', 'src', { 'app/tsconfig.json': { extends: '../a' }, 'a.json': { extends: './b.json' }, 'b.json': SOURCE }],
   ['a base beside a script', 'src', { 'tsconfig.json': { extends: './a' }, 'a.js': '', 'a.json': SOURCE }],
   [
     'a list of bases',
@@ -66,6 +62,7 @@ test.each<[string, string, Record<string, string | object>]>([
     'dist',
     { 'tsconfig.json': { extends: './a', compilerOptions: { customConditions: null } }, 'a.json': SOURCE },
   ],
+  ['a missing base', 'src', { 'tsconfig.json': { extends: '@tsconfig/missing', ...SOURCE } }],
   ['a circular base', 'src', { 'tsconfig.json': { extends: './a', ...SOURCE }, 'a.json': { extends: './tsconfig' } }],
   [
     'a base in a package',

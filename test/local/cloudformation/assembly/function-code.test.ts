@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import AdmZip from 'adm-zip';
 import { FunctionCode } from '../../../../local/cloudformation/assembly/function-code';
 import { aZip } from '../../../support/fakes/zip';
 import { writeAssembly } from '../../support/mini-assembly';
@@ -58,7 +59,19 @@ test('unpacks compressed files with Unicode names, and rejects an entry outside 
   expect(
     readFileSync(join(unpacked({ 'lib/grüße/日本.js': 'hello '.repeat(1000) }), 'lib/grüße/日本.js'), 'utf8'),
   ).toBe('hello '.repeat(1000));
-  expect(() => unpacked({ '../../outside.js': '' })).toThrow('"code.zip"');
+  expect(() => unpacked({ '../../outside.js': '' })).toThrow('"../../outside.js" points outside the archive');
+});
+
+test('an unpacked bootstrap file stays executable', () => {
+  const out = mkdtempSync(join(tmpdir(), 'out-'));
+  const archive = new AdmZip();
+  archive.addFile('bootstrap', '#!/bin/sh', '', 0o755);
+  archive.writeZip(join(out, 'code.zip'));
+  const directory = writeAssembly({ stacks: {}, assets: { abc: join(out, 'code.zip') } }, out);
+
+  const folder = new FunctionCode().folder({ S3Key: 'abc.zip' }, directory, 'provided.al2023');
+
+  expect(() => accessSync(join(folder, 'bootstrap'), constants.X_OK)).not.toThrow();
 });
 
 test('rejects an asset that is neither a folder nor a zip file, and an unknown object key', () => {
@@ -71,7 +84,7 @@ test('rejects an asset that is neither a folder nor a zip file, and an unknown o
   );
 
   expect(() => new FunctionCode().folder({ S3Key: 'abc.zip' }, directory, 'nodejs22.x')).toThrow(
-    'Code: Cannot unpack the asset "code.zip". Give the CDK a zip file or a folder.',
+    /^Code: Cannot unpack the asset "code.zip" \(.+\)\. Give the CDK a valid zip file or a folder\.$/,
   );
   expect(() => new FunctionCode().folder({ S3Key: 'xyz.zip' }, directory, 'nodejs22.x')).toThrow(
     new Error(

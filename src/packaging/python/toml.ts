@@ -1,12 +1,12 @@
 /** Reads TOML. A value of an unexpected type counts as missing, and a single value as a list of one. */
 import { parse, TomlError } from 'smol-toml';
-import { isFile, readText, splitTables } from './text-files';
+import { isFile, readText } from './text-files';
 
 export type Table = Record<string, unknown>;
 
 /**
- * Returns the table that `keys` lead to, and skips invalid lines. A template, or a file with a merge conflict, must not
- * fail a synthesis that does not install from it, but the private indexes that it names still count.
+ * Returns the table that `keys` lead to, which is empty if the file is invalid. A template, or a file with a merge
+ * conflict, must not fail a synthesis that does not install from it.
  */
 export function readToml(file: string, ...keys: string[]): Table {
   return parseToml(isFile(file) ? readText(file) : '', ...keys);
@@ -15,9 +15,7 @@ export function readToml(file: string, ...keys: string[]): Table {
 /** Like `readToml`, for the contents of a file. */
 export function parseToml(text: string, ...keys: string[]): Table {
   const result = tryParse(text);
-  if (!(result instanceof TomlError)) return getTable(result, ...keys);
-  // Table by table first, so that an unclosed bracket does not take the rest of the file with it.
-  return getTable(tryParse(removeInvalidLines(splitTables(text).map(removeInvalidLines).join('\n'))), ...keys);
+  return result instanceof TomlError ? {} : getTable(result, ...keys);
 }
 
 /** Omits the parser's excerpt of the file, which may hold a token. */
@@ -26,6 +24,11 @@ export function describeSyntaxError(file: string): string | undefined {
   if (!(result instanceof TomlError)) return undefined;
   const cause = result.message.replace(/^Invalid TOML document: |\n[^]*/g, '');
   return `${file} is not valid TOML (line ${result.line}: ${cause}).`;
+}
+
+/** Returns the text of a file that is not valid TOML, for a plain search. Otherwise returns an empty string. */
+export function readIfInvalid(file: string): string {
+  return describeSyntaxError(file) === undefined ? '' : readText(file);
 }
 
 export function getTable(value: unknown, ...keys: string[]): Table {
@@ -60,17 +63,4 @@ function tryParse(text: string): Table | TomlError {
     if (error instanceof TomlError) return error;
     throw error;
   }
-}
-
-/** Each invalid line costs one more parse. Text with this many is not TOML. */
-const MAX_INVALID_LINES = 100;
-
-function removeInvalidLines(text: string): string {
-  const lines = text.split('\n');
-  for (let removed = 0; removed <= MAX_INVALID_LINES; removed += 1) {
-    const result = tryParse(lines.join('\n'));
-    if (!(result instanceof TomlError)) return lines.join('\n');
-    lines.splice(result.line - 1, 1);
-  }
-  return '';
 }

@@ -3,7 +3,7 @@ import * as path from 'path';
 import { normalizeName } from './declarations';
 import { createIndex, PackageIndex } from './package-index';
 import { listFilesUpward } from './text-files';
-import { getString, getTable, listStrings, listTables, readToml, Table } from './toml';
+import { getString, getTable, listStrings, listTables, readIfInvalid, readToml, Table } from './toml';
 import { toName } from '../shared/asset-files';
 
 export interface UvSource {
@@ -69,7 +69,9 @@ export function findLock(project: string): string | undefined {
   return listFilesUpward(project, 'uv.lock').find((file) => {
     const member = toName(path.dirname(file), project);
     const isMember = ({ source }: Table): boolean => Object.values(getTable(source)).includes(member);
-    return member === '' || listTables(readToml(file).package).some(isMember);
+    if (member === '' || listTables(readToml(file).package).some(isMember)) return true;
+    // Otherwise, a merge conflict in the lock would install versions that are not locked.
+    return readIfInvalid(file).includes(`= "${member}" }`);
   });
 }
 

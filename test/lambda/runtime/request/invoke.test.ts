@@ -217,6 +217,7 @@ describe('deadline', () => {
   test("an interrupted replacement keeps the request's ID, and names the thing that may be orphaned", async () => {
     const { handle } = aRuntime({
       replaceOn: ['name'],
+      read: ({ physicalResourceId: name }) => (name === 'bob' ? { properties: { name } } : undefined),
       create: async ({ checkpoint }) => {
         await checkpoint(undefined, () => 'alice');
         await never();
@@ -476,6 +477,7 @@ describe('the log', () => {
   test('masks noEcho outputs in the reason and in what the handler logs afterwards', async () => {
     const runtime = aRuntime({
       update: 'replace',
+      read: ({ physicalResourceId }) => (physicalResourceId === 'bob' ? { properties: { a: '0' } } : undefined),
       create: async ({ log, checkpoint }) => {
         await checkpoint('b', String);
         setTimeout(() => log.info('created hunter2'), 0);
@@ -488,7 +490,8 @@ describe('the log', () => {
       },
     });
 
-    await runtime.handle(anUpdate({ ResponseURL: server.url, ResourceProperties: { a: '1' } }));
+    const properties = { OldResourceProperties: { a: '0' }, ResourceProperties: { a: '1' } };
+    await runtime.handle(anUpdate({ ResponseURL: server.url, ...properties }));
 
     expect(server.response).toMatchObject({
       Status: 'FAILED',

@@ -26,6 +26,8 @@ function failing(methods: Partial<HandlerDefinition['handlers']>) {
   const calls: string[] = [];
   const handlers = {
     replaceOn: ['Key'],
+    read: ({ physicalResourceId }: PhysicalResourceRequest) =>
+      physicalResourceId === 'db-1' ? { properties: OLD } : undefined,
     poll: ({ physicalResourceId, pending }: PollRequest) => {
       calls.push(`poll ${physicalResourceId} ${String(pending)}`);
       throw new Error('no capacity');

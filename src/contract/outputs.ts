@@ -42,7 +42,7 @@ export type OutputsOf<Table> = [keyof Table] extends [never]
 export type Plain<T> = T extends unknown ? { [Key in keyof T]: T[Key] } : never;
 
 /** One output of a table. */
-export interface OutputDeclaration {
+interface OutputDeclaration {
   readonly name: string;
   readonly kind: OutputKind;
   readonly optional: boolean;
@@ -75,7 +75,7 @@ export function describeOutputIssues(
 }
 
 /** Compares the outputs that a handler returned with those that its contract declares. */
-export function findOutputIssues(table: OutputTable, returned: Readonly<Record<string, unknown>>): readonly Issue[] {
+function findOutputIssues(table: OutputTable, returned: Readonly<Record<string, unknown>>): readonly Issue[] {
   const invalid = listOutputs(table).filter(({ name, kind, optional }) => !hasKind(returned[name], kind, optional));
   const undeclared = listUndeclaredOutputs(table, returned);
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import importlib
 import json
-import logging
 import os
 import socket
 import time
@@ -63,16 +62,14 @@ def _encode_name(name: str) -> str:
 
 
 def _choose_name(dbname: object) -> str:
-    name = os.environ.get("CUSTOM_RESOURCE_KIT_DB_NAME")
-    if dbname in (None, "", name or "postgres"):
-        return name or "postgres"
-    found = f'The secret names the database "{dbname}", but the stack names'
-    if name is None:
-        raise RuntimeError(f"{found} none. Pass database_name to JobDatabase.")
-    if not json.loads(Path(__file__).with_suffix(".json").read_bytes())["isNameGiven"]:
-        warning = f'{found} "{name}", which the job uses. To choose one, pass database_name to JobDatabase.'
-        logging.getLogger(__name__).warning(warning)
-    return name or "postgres"
+    given = os.environ.get("CUSTOM_RESOURCE_KIT_DB_NAME")
+    name = given or "postgres"
+    if dbname in (None, "", name) or json.loads(Path(__file__).with_suffix(".json").read_bytes())["isNameGiven"]:
+        return name
+    named = "none" if given is None else f'"{given}"'
+    raise RuntimeError(
+        f'The secret names the database "{dbname}", but the stack names {named}. Pass database_name to JobDatabase.'
+    )
 
 
 def _call_handler(event: object, context: object) -> object:

@@ -22,7 +22,7 @@ export interface JobDatabaseOptions {
    * 2.1 and Postgres.js 3 do not decode.
    *
    * @default - the name that the instance or cluster was created with, or else `postgres`. Synthesis fails if the
-   * instance or cluster is imported, or restored from a snapshot
+   * instance or cluster is imported, or restored from a snapshot, and the job fails if the secret names another database
    */
   readonly databaseName?: string;
 }

@@ -264,28 +264,19 @@ describe.each([true, false])('with aspect stabilization %s', (aspectStabilizatio
     return aProvider(new Stack(app, 'Stack'), { initialPolicy, totalTimeout: Duration.hours(1) });
   }
 
-  test('MissingRemovalPolicies retains neither an old permission nor the state machine', () => {
-    const stack = Stack.of(aPollingProvider());
-    MissingRemovalPolicies.of(stack.node.root).retain();
-
-    const template = Template.fromStack(stack);
-    template.allResources(FUNCTION, { DeletionPolicy: 'Retain' });
-    for (const type of [GRANTS, STATE_MACHINE]) template.hasResource(type, { DeletionPolicy: 'Delete' });
-    template.allResources(POLICY, { DeletionPolicy: 'Delete' });
-    Annotations.fromStack(stack).hasNoWarning('*', Match.stringLikeRegexp('retains'));
-  });
-
-  test('RemovalPolicies retains them with a warning, until their types are excluded', () => {
-    const listWarnings = (excludeResourceTypes: string[]): unknown[] => {
+  test.each([MissingRemovalPolicies, RemovalPolicies])(
+    '%p retains neither an old permission nor the state machine',
+    (policies) => {
       const stack = Stack.of(aPollingProvider());
-      RemovalPolicies.of(stack.node.root).retain({ excludeResourceTypes });
-      const warnings = Annotations.fromStack(stack).findWarning('*', Match.stringLikeRegexp('retains'));
-      return [...new Set(warnings.map(({ entry }) => /AWS::\S+/.exec(String(entry.data))?.[0]))].sort();
-    };
+      policies.of(stack.node.root).retain();
 
-    expect(listWarnings([])).toEqual([GRANTS, POLICY, STATE_MACHINE]);
-    expect(listWarnings([GRANTS, POLICY, STATE_MACHINE])).toEqual([]);
-  });
+      const template = Template.fromStack(stack);
+      template.allResources(FUNCTION, { DeletionPolicy: 'Retain' });
+      for (const type of [GRANTS, STATE_MACHINE])
+        template.hasResource(type, { DeletionPolicy: 'Delete', UpdateReplacePolicy: 'Delete' });
+      template.allResources(POLICY, { DeletionPolicy: 'Delete' });
+    },
+  );
 });
 
 describe.each<[string, string, (stack: Stack) => unknown]>([
@@ -300,24 +291,12 @@ describe.each<[string, string, (stack: Stack) => unknown]>([
     (stack) => aProvider(stack, { transport: ProviderTransport.snsTopic({ topic: new sns.Topic(stack, 'Topic') }) }),
   ],
 ])('%s', (_, type, addProvider) => {
-  test('is not retained by MissingRemovalPolicies', () => {
+  test.each([MissingRemovalPolicies, RemovalPolicies])('is not retained by %p', (policies) => {
     const stack = aStack();
     addProvider(stack);
-    MissingRemovalPolicies.of(stack.node.root).retain();
+    policies.of(stack.node.root).retain();
 
     Template.fromStack(stack).hasResource(type, { DeletionPolicy: 'Delete' });
-  });
-
-  test('is retained by RemovalPolicies with a warning, until its type is excluded', () => {
-    const listWarnings = (excludeResourceTypes: string[]): unknown[] => {
-      const stack = aStack();
-      addProvider(stack);
-      RemovalPolicies.of(stack.node.root).retain({ excludeResourceTypes });
-      return Annotations.fromStack(stack).findWarning('*', Match.stringLikeRegexp(`retains each ${type}`));
-    };
-
-    expect(listWarnings([])).toHaveLength(1);
-    expect(listWarnings([type])).toEqual([]);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Selects the stacks of an operation, and checks all of them before the first is touched. */
 import { existsSync } from 'node:fs';
 import { distributeParameters } from './stack-parameters';
-import { AssemblyStack } from '../../cloudformation/assembly/cloud-assembly';
+import { AssemblyStack, checkAnnotations } from '../../cloudformation/assembly/cloud-assembly';
 import { selectByStackName, selectStack } from '../../cloudformation/stack/select-stack';
 import { StackState } from '../../cloudformation/stack/stack-state';
 import { DeployOptions } from '../../local-cloudformation-options';
@@ -50,6 +50,7 @@ async function selectForDeployment(operation: OperationCommand & { readonly comm
   const stacks = await asUsageError('--state', () =>
     kept.map(({ uniqueName }) => selectStack(name ?? uniqueName, all, deployed)),
   );
+  for (const stack of stacks) checkAnnotations(stack);
   checkStandIns(operation.settings.standIns, stacks, deployed);
 
   return { stacks: distributeParameters(operation.parameters, stacks, deployed), warnings: [...skipped.values()] };

@@ -1,7 +1,7 @@
 /**
  * Warns of a task that deploys, but probably does not do what the app means.
  *
- * None of these is an error or is corrected, because such tasks are deployed, and a changed job would run again.
+ * None of these is corrected, because such tasks are deployed, and a changed job would run again.
  */
 import { Stack } from 'aws-cdk-lib';
 import * as ecs from 'aws-cdk-lib/aws-ecs';

@@ -105,23 +105,23 @@ export function describeWrapper({ tls: [query, mode], prepare }: Language): void
     secrets.responses = [secret, secret];
 
     expect(await invoke()).toMatch(/^FAILED .*names the database "shop".* Pass database(Name|_name)/s);
-    expect(await invoke({ [DATABASE_VARIABLES.name]: 'other' })).toMatch(/^\["postgresql:\S+\/other/);
+    expect(await invoke({ [DATABASE_VARIABLES.name]: 'shop' })).toMatch(/^\["postgresql:\S+\/shop/);
   });
 
   test.each([
-    ['reports', false, true],
-    ['reports', true, false],
-    ['shop', false, false],
+    ['reports', false, /database "reports", but the stack names "shop"\. Pass database(Name|_name)/],
+    ['reports', true, /^\["postgresql:\S+\/shop/],
+    ['shop', false, /^\["postgresql:\S+\/shop/],
   ])(
-    "the stack's name wins over the secret's %s. If databaseName is given: %s, it warns: %s",
-    async (dbname, isGiven, warns) => {
+    "the stack's name wins over the secret's %s only by databaseName, which is given: %s",
+    async (dbname, isGiven, expected) => {
       secrets.responses = [aSecret(JSON.stringify({ username: 'a', password: 'hunter2', dbname }))];
       isNameGiven = isGiven;
 
       const output = await invoke({ [DATABASE_VARIABLES.name]: 'shop' });
 
-      expect(output).toMatch(/^\["postgresql:\S+\/shop/);
-      expect(/database "reports", but the stack names "shop".* pass database(Name|_name)/.test(output)).toBe(warns);
+      expect(output).toMatch(expected);
+      expect(output.includes('postgresql:')).toBe(isGiven || dbname === 'shop');
     },
   );
 

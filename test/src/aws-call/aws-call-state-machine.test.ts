@@ -44,7 +44,7 @@ describe('the state machine outlives the last Delete that waits', () => {
   const version = (name?: string, onDelete?: AwsChangeCall) => (stack: Stack) => {
     new AwsCall(stack, 'Other', { onCreate: call });
     if (name === undefined) return;
-    const resources = new AwsCall(stack, 'Call', { onCreate: call, onDelete }).node.findAll();
+    const resources = new AwsCall(stack, 'Call', { identity: [], onCreate: call, onDelete }).node.findAll();
     resources.find(CfnResource.isCfnResource)?.addPropertyOverride('name', name);
   };
 

@@ -3,7 +3,6 @@ import * as fs from 'fs';
 import * as path from 'path';
 import { CfnCondition, CfnParameter, Fn, NestedStack, Stack } from 'aws-cdk-lib';
 import * as codebuild from 'aws-cdk-lib/aws-codebuild';
-import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as ecs from 'aws-cdk-lib/aws-ecs';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
@@ -11,7 +10,7 @@ import { BucketDeployment, Source } from 'aws-cdk-lib/aws-s3-deployment';
 import * as sfn from 'aws-cdk-lib/aws-stepfunctions';
 import { LambdaInvoke } from 'aws-cdk-lib/aws-stepfunctions-tasks';
 import { aFargateTask, aFunction, listGranted, listWarnings, theTask } from './support';
-import { AwsCall, BucketFolder, DeployTask, Job, OutputType, ResourceProvider, Runs } from '../../../src';
+import { AwsCall, BucketFolder, DeployTask, Job, OutputType, Runs } from '../../../src';
 import type { DeployTaskProps } from '../../../src';
 import { aFolder, aHandler, anApp, aStack, getResources, removeTemporaryFolders, theOne } from '../support';
 
@@ -132,15 +131,6 @@ describe('synthesis warns, until the app follows the advice', () => {
       'an input of JSON',
       (stack, isFixed) => ({ job: Job.stateMachine(aStateMachine(stack), { input: isFixed ? '[draft]' : '[1]' }) }),
       /job.input is a string of JSON/,
-    ],
-    [
-      'vpc',
-      (stack, isFixed) => {
-        const vpc = new ec2.Vpc(stack, 'Vpc');
-        if (isFixed) ResourceProvider.configureSharedFunctions(stack, { vpc });
-        return { job: Job.lambdaFunction(aFunction(stack, 'Fn', { vpc })), vpc: isFixed ? undefined : vpc };
-      },
-      /do not apply to its job/,
     ],
     [
       'a restart policy',

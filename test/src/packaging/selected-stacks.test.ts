@@ -150,7 +150,8 @@ describe('a task whose function is in another stack, and is bundled by aws-cdk-l
     });
     new DeployTask(service, 'Task', { job: Job.lambdaFunction(fn) });
     const { template, messages } = app.synth().getStackByName('Service');
-    return { template, warnings: messages.map(({ entry }) => String(entry.data)).filter((one) => /bundled/.test(one)) };
+    const warnings = messages.filter(({ level }) => level === 'warning');
+    return { template, warnings: warnings.map(({ entry }) => String(entry.data)).filter((one) => /bundled/.test(one)) };
   }
 
   test.each(['code', 'layer'])('warns that it misses new %s, unless both stacks are selected', (part) => {

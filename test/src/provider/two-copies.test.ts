@@ -50,8 +50,11 @@ function addTask(copy: Copy, scope: Construct, props: own.SharedFunctionProps = 
 const countFunctions = (stack: Stack): number =>
   listTypes(stack).filter((type) => type === 'AWS::Lambda::Function').length;
 
-function listWarnings(app: App): string[] {
-  const messages = app.synth().stacksRecursively.flatMap((stack) => stack.messages);
+function listWarnings(app: App, wanted = 'warning'): string[] {
+  const messages = app
+    .synth()
+    .stacksRecursively.flatMap((stack) => stack.messages)
+    .filter(({ level }) => level === wanted);
   return messages.map(({ entry }) => String(entry.data)).filter((data) => data.includes('functionOfOtherCopy'));
 }
 
@@ -181,6 +184,7 @@ describe('configureSharedFunctions', () => {
         'blueprint, which reaches every copy, and acknowledge this warning. Or install only one copy, unless a library ' +
         'bundles its own. [ack: cdk-custom-resource-kit:functionOfOtherCopy]',
     ]);
+    expect(listWarnings(app, 'error')).toHaveLength(2);
   });
 
   test('does not warn of its own copy, of other stacks, or of functions that the options are not for', () => {
@@ -195,20 +199,18 @@ describe('configureSharedFunctions', () => {
     expect(listWarnings(app)).toEqual([]);
   });
 
-  test.each([
-    ['prints the warning for a stage, whose assembly is already written', false, 2],
-    ['does not print it if it is acknowledged', true, 0],
-  ])('on the app %s', (_name, isAcknowledged, printed) => {
-    const warn = jest.spyOn(console, 'warn').mockImplementation(() => {});
-    const app = anApp();
-    own.ResourceProvider.configureSharedFunctions(app, ONE_YEAR);
-    const stack = new Stack(new Stage(app, 'Production'), 'Stack');
-    addCall(other, stack);
-    if (isAcknowledged) Annotations.of(stack).acknowledgeWarning('cdk-custom-resource-kit:functionOfOtherCopy');
+  test('on the app fails synthesis for a stage, whose assembly is already written, unless it is acknowledged', () => {
+    const synth = (isAcknowledged: boolean): unknown => {
+      const app = anApp();
+      own.ResourceProvider.configureSharedFunctions(app, ONE_YEAR);
+      const stack = new Stack(new Stage(app, 'Production'), 'Stack');
+      addCall(other, stack);
+      if (isAcknowledged) Annotations.of(stack).acknowledgeWarning('cdk-custom-resource-kit:functionOfOtherCopy');
+      return app.synth();
+    };
 
-    app.synth();
-
-    expect(warn.mock.calls.filter(([line]) => /do not reach Production\/Stack/.test(line))).toHaveLength(printed);
+    expect(() => synth(false)).toThrow(/do not reach Production\/Stack.*:functionOfOtherCopy/);
+    expect(() => synth(true)).not.toThrow();
   });
 
   test("a blueprint reaches the other copy's functions instead, and no log group of the app", () => {

@@ -439,7 +439,8 @@ test('two providers can subscribe to one topic, but the second causes a warning,
   Annotations.fromStack(stack).hasWarning(
     '/Stack/Second',
     'The provider Stack/First subscribes to the same topic, so both handlers process every request. Give each ' +
-      'provider its own topic. [ack: cdk-custom-resource-kit:topicHasOtherProvider]',
+      'provider its own topic. If they are deployed, keep one, and combine the handlers with defineHandlers. ' +
+      '[ack: cdk-custom-resource-kit:topicHasOtherProvider]',
   );
 });
 

@@ -1,0 +1,50 @@
+/** Warns of a field that looks like a secret, and that the stack's events would show. */
+import { Construct } from 'constructs';
+import { spellName } from '../../private/checks';
+import { addWarning } from '../../private/warnings';
+import { SentCall, SentCalls } from '../../wire/aws-call';
+
+/** How AWS names the fields that hold a secret. */
+const SECRET_NAME = /(?:Password|Secret(?:AccessKey|Binary|Key|String)?|PrivateKey\w*|KeyMaterial|Plaintext|Token)$/i;
+
+/** Of those: cursors, tokens that order requests, and values that are published. */
+const PUBLIC_NAME =
+  /(?:(?:Next\w*|Continuation|Pag(?:e|ination)|Change|Lock|Sequence|Idempotency|Request|Verification)_?Token|PublicKeyMaterial)$/i;
+
+/**
+ * The keys of API Gateway and AppSync, by service, action and path. Neither their names nor the SDK's models mark them.
+ *
+ * @see https://docs.aws.amazon.com/apigateway/latest/api/API_ApiKey.html
+ * @see https://docs.aws.amazon.com/appsync/latest/APIReference/API_ApiKey.html
+ */
+const API_KEYS = [
+  /^api-gateway \w+(?:Api|UsagePlan)Keys? (?:items\.[^.]+\.)?value$/i,
+  /^appsync \w+ApiKeys? (?:apiKey|apiKeys\.[^.]+)\.id$/i,
+];
+
+/** A field of a call's response, or of a job's result. */
+export interface Field {
+  readonly path: string;
+  readonly call?: SentCall;
+}
+
+/** @param message what shows the field, and the fix */
+export function warnIfSecret(scope: Construct, { path, call }: Field, message: string): void {
+  const isApiKey = API_KEYS.some((pattern) => pattern.test(`${call?.service} ${call?.action} ${path}`));
+  if (!isApiKey && !SECRET_NAME.test(path)) return;
+  addWarning(scope, 'unmaskedOutput', message, { isHarmless: PUBLIC_NAME.test(path) });
+}
+
+/** `NoEcho` does not mask a physical ID. */
+export function warnOfSecretIds(scope: Construct, { create, update }: SentCalls): void {
+  for (const call of [create, update]) {
+    const path = call?.physicalResourceIdPath;
+    if (path === undefined) continue;
+
+    const message =
+      `${spellName('physicalResourceId')} is the field "${path}", and the stack's events show the ID. If it is ` +
+      'secret, use another field. If a later call needs this one, write a handler that looks it up. If it is ' +
+      'deployed, rotate it.';
+    warnIfSecret(scope, { path, call }, message);
+  }
+}

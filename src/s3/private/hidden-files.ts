@@ -1,0 +1,47 @@
+/** Finds a hidden file that a folder would publish, although the app probably does not mean to. */
+import { CompileGlob, createExcludeTest } from '../file-pattern';
+
+/** These usually hold secrets, except for the templates that projects commit. */
+const PRIVATE = ['.env', '.env.*', '!.env*.{example,sample,template}', '.git', '.npmrc'];
+
+/** A wildcard skips a name with a leading dot, so `private/**` misses `private/.key`. This puts a letter before it. */
+const unhide = (text: string): string => text.replace(/(?<=^|^!|\/)\./g, 'h.');
+
+/**
+ * | a hidden file                                   | is        |
+ * |-------------------------------------------------|-----------|
+ * | that a pattern with `!` and a dot names         | published |
+ * | that usually holds secrets                      | rejected  |
+ * | that `exclude` would have if it were not hidden | rejected  |
+ * | otherwise, such as `.well-known/security.txt`   | published |
+ *
+ * @param files those that `exclude` does not have
+ * @returns the error
+ */
+export function findUnwantedFile(
+  files: readonly string[],
+  exclude: readonly string[],
+  compile: CompileGlob,
+): string | undefined {
+  const hidden = files.filter((name) => /(?:^|\/)\./.test(name)).sort();
+  if (hidden.length === 0) return undefined;
+
+  const naming = exclude.filter((pattern) => /^!(?:.*\/)?\./.test(pattern));
+  const isPrivate = createExcludeTest([...PRIVATE, ...naming], compile);
+  const isNamed = createExcludeTest(
+    naming.map((pattern) => pattern.slice(1)),
+    compile,
+  );
+  const isCovered = createExcludeTest(exclude.map(unhide), compile);
+
+  const isUnwanted = (name: string): boolean => isPrivate(name) || (isCovered(unhide(name)) && !isNamed(name));
+  const file = hidden.find(isUnwanted);
+  if (file === undefined) return undefined;
+
+  // Offer one pattern for a whole hidden folder, such as `.git`.
+  const starts = [...file.matchAll(/(?:^|\/)\.[^/]*/g)].map(({ 0: name, index }) => file.slice(0, index + name.length));
+  const pattern = (starts.find(isUnwanted) ?? file).replace(/[[*?]/g, '[$&]');
+
+  const cause = isPrivate(file) ? 'It often holds secrets' : 'Wildcards in exclude skip hidden names';
+  return `The file "${file}" would be published. ${cause}. Add "${pattern}" to exclude, or "!${pattern}" to publish it.`;
+}

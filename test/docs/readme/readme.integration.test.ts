@@ -1,6 +1,7 @@
 /**
- * Every code sample in README.md and docs/ compiles as printed. docs/start/getting-started.md and the unit tests of
- * docs/test/unit-tests.md also run, as their reader would run them. quick-start.integration.test.ts runs the README's.
+ * Every code sample in README.md and docs/ compiles as printed, and those for a stack synthesize.
+ * docs/start/getting-started.md and the unit tests of docs/test/unit-tests.md also run, as their reader would run them.
+ * quick-start.integration.test.ts runs the README's.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
@@ -50,6 +51,15 @@ const USER_MODULES = {
     export declare function resize(id: string, size: number): Promise<void>;
     export declare function drop(id: string): Promise<void>;`,
 };
+
+/** The files that samples for a stack name, and that the manual does not print as `ts`. */
+const JOBS = ['add-admin', 'backup', 'import', 'migrate', 'seed', 'smoke-test'].map((name) => `lib/${name}.ts`);
+const HANDLERS = ['lib/user.handler.ts', 'handler/index.js'];
+const ASSETS = [
+  ...['site/dist/index.html', 'site/dist/assets/app.js', 'site/dist/app.js.map', 'site/dist/terms.pdf'],
+  ...['build/model.bin', 'build/reference/api.html', 'templates/mail.html', 'videos/intro.mp4'],
+  ...['lib/migrations/1.sql', 'certs/ca.pem'],
+];
 
 /** Each app is a sample, with a change that its page proposes: `to` replaces `from` in the file `stack`. */
 const APPS = {
@@ -183,6 +193,23 @@ test('the database user of docs/start/getting-started.md is created, changed, re
   expect(await run('destroy', 'bob')).toContain('AppStack: DELETE_COMPLETE\n');
   expect(await database.users()).toEqual([]);
 });
+
+test('every sample for a stack synthesizes without an error', async () => {
+  const script = 'synthesize-samples.cjs';
+  project.write(script, readFileSync(path.join(__dirname, script), 'utf8'));
+  for (const name of [...JOBS, ...HANDLERS]) project.write(name, 'exports.handler = async () => {};');
+  for (const name of ASSETS) project.write(name, name);
+  project.write('lib/tenant.handler.ts', "export * from '../readme/lib/tenant.handler';");
+  for (const [name, code] of Object.entries(USER_MODULES)) {
+    project.write(`lib/${name}`, code.replace(/declare (function .*);$/gm, '$1 {}'));
+  }
+
+  const { stdout, stderr } = await project.run([script]);
+
+  const errors = Object.entries<string[]>(JSON.parse(stdout || stderr));
+  expect(errors.length).toBeGreaterThan(80);
+  expect(errors.filter(([, messages]) => messages.length > 0)).toEqual([]);
+}, 300_000);
 
 describe('the tests of docs/test/unit-tests.md and docs/test/check.md run', () => {
   const node = async (...args: readonly string[]) =>

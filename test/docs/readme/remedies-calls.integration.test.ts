@@ -65,13 +65,14 @@ test("the guide's gate builds once more after a rename, and calls nothing when i
   expect(aws.actions).toEqual(['StartBuild', 'BatchGetBuilds']);
 });
 
-test('the expect of a deployed onRead takes effect once it is in onUpdate, as the warning advises', async () => {
+test('an expect for a deployed onRead takes effect once it is in onUpdate, as the error advises', async () => {
   const call = { service: 'CodeBuild', action: 'batchGetBuilds', parameters: { ids: ['images:1'] } };
   const checked = { ...call, expect: [{ path: 'builds.0.buildStatus', values: ['SUCCEEDED'] }] };
   const release = (calls: object) => (stack: Stack) =>
     new AwsCall(stack, 'Gate', { identity: [], resources: ['*'], ...calls });
   respondWithBuild('FAILED');
-  succeeded(await deploy(release({ onRead: checked })));
+  succeeded(await deploy(release({ onRead: call })));
+  expect(() => release({ onRead: checked })(new Stack())).toThrow('repeat the call of onRead as onUpdate');
 
   const advised = release({ onRead: call, onUpdate: checked });
   expect(await deploy(advised)).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE' });

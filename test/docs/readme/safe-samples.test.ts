@@ -1,4 +1,4 @@
-/** The handlers that the README, the guide and the examples show are safe to copy. */
+/** The samples that the README, the guide and the examples show are safe to copy. */
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { parseCodeBlocks } from './code-blocks';
@@ -6,6 +6,7 @@ import { loadSample } from './in-process-stack';
 import { defineHandler } from '../../../lambda/runtime';
 import { toRecord } from '../../../lambda/shared/values';
 import { LocalResource, succeeded } from '../../../local';
+import { ERRORS } from '../../../src/private/warnings';
 
 const ROOT = path.join(__dirname, '..', '..', '..');
 
@@ -17,13 +18,12 @@ function listFiles(folder: string): string[] {
 }
 
 const FILES = ['README.md', 'python/README.md', 'API.md', ...['docs', 'examples', 'demo'].flatMap(listFiles)];
-const HANDLERS = FILES.filter((file) => /\.(?:md|[cm]?[jt]s|py)$/.test(file))
-  .flatMap((file) => {
-    const text = readFileSync(path.join(ROOT, file), 'utf8');
-    const samples = file.endsWith('.md') ? parseCodeBlocks(text).map(({ code }) => code) : [text];
-    return samples.map((code) => ({ place: `${file}: ${code.split('\n')[0]}`, code }));
-  })
-  .filter(({ code }) => /= define(?:Named)?Handler\(|^@handler\.(?:apply|create)/m.test(code));
+const SAMPLES = FILES.filter((file) => /\.(?:md|[cm]?[jt]s|py)$/.test(file)).flatMap((file) => {
+  const text = readFileSync(path.join(ROOT, file), 'utf8');
+  const samples = file.endsWith('.md') ? parseCodeBlocks(text).map(({ code }) => code) : [text];
+  return samples.map((code) => ({ place: `${file}: ${code.split('\n')[0]}`, code }));
+});
+const HANDLERS = SAMPLES.filter(({ code }) => /= define(?:Named)?Handler\(|^@handler\.(?:apply|create)/m.test(code));
 
 /** Returns the places of the handlers that match the first pattern but not the second. */
 function findWithout(feature: RegExp, needed: RegExp): string[] {
@@ -31,6 +31,12 @@ function findWithout(feature: RegExp, needed: RegExp): string[] {
   expect(handlers.length).toBeGreaterThan(5);
   return handlers.filter(({ code }) => !needed.test(code)).map(({ place }) => place);
 }
+
+test('no sample acknowledges an error of synthesis', () => {
+  const error = new RegExp(`cdk-custom-resource-kit:(?:${Object.keys(ERRORS).join('|')})\\b`);
+
+  expect(SAMPLES.filter(({ code }) => error.test(code)).map(({ place }) => place)).toEqual([]);
+});
 
 test('each handler with update has read, or a thing that was deleted by hand would get its stack stuck', () => {
   expect(findWithout(/^\s*update[:(]|^@handler\.update/m, /^\s*read[:(]|^@handler\.read/m)).toEqual([]);

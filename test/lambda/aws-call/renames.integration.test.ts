@@ -3,6 +3,7 @@ import { App, CfnCondition, CfnParameter, CfnResource, Fn, NestedStack, RemovalP
 import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 import { LocalCloudFormation } from '../../../local';
 import { AwsCall, type AwsCallProps } from '../../../src';
+import { acknowledge } from '../../support/acknowledge';
 import { SimulatedAws } from '../../support/fakes/simulated-aws';
 
 let aws: SimulatedAws;
@@ -234,8 +235,10 @@ test('of two calls that delete by their assigned IDs, removing one deletes its t
 test.each([undefined, ['cache']])(
   'an identical onDelete runs for each resource, once each has added a value to the identity %j',
   async (identity) => {
-    const declare = (ids: string[], hasOwn: boolean) => (stack: Stack) =>
-      ids.map((id) => addRow(stack, id, 'cache', { identity: hasOwn ? [...(identity ?? []), id] : identity }));
+    const declare = (ids: string[], hasOwn: boolean) => (stack: Stack) => {
+      acknowledge(stack, 'identityIsMissing');
+      for (const id of ids) addRow(stack, id, 'cache', { identity: hasOwn ? [...(identity ?? []), id] : identity });
+    };
     await deploy(declare(['First', 'Second'], false));
 
     expect(await deploy(declare(['First', 'Second'], true))).toEqual([]);

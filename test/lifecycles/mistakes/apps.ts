@@ -16,6 +16,7 @@ import {
   type ResourceProviderProps,
 } from '../../../src';
 import { aFolder } from '../../src/support';
+import { acknowledge } from '../../support/acknowledge';
 
 /** A piece of a handler, in the languages that can make the mistake. */
 type Code = Partial<Record<Language, string>>;
@@ -127,6 +128,8 @@ export function hooks(value: string, options: Hooks = {}): Declare {
       ...options.provider,
     });
     if (options.isThrottled) throttle(provider);
+    // Synthesis finds some of the mistakes, but not in every handler.
+    acknowledge(place.stack, 'handler');
     addResources(place, provider, value, options);
   };
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Checks that the examples of the last release compile with the package that `npm run package` built, and that both
-# packages give them the same templates. The working folder is dist/released-programs.
+# packages give them the same templates. Neither they nor today's examples may get an error of synthesis. The working
+# folder is dist/released-programs.
 set -euo pipefail
 
 # 0.11.0. RELEASING.md has the step that changes it.
@@ -12,11 +13,11 @@ release=$root/dist/releases/$LAST_RELEASE
 work=$root/dist/released-programs
 export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=20 CDK_VALIDATION=false
 
-# install SIDE PACKAGES: creates a project with the examples. Both sides have the same versions of all other packages.
+# install SIDE PACKAGES EXAMPLES: creates a project. All sides have the same versions of all other packages.
 install() {
   mkdir -p "$work/$1/node_modules"
   cd "$work/$1"
-  cp -r "$release/examples" "$here/../tsconfig.json" .
+  cp -r "$3" "$here/../tsconfig.json" .
   cp "$here/library-app.ts.txt" examples/jsii-library/app.ts
   echo '{ "private": true }' >package.json
   ln -s "$root"/node_modules/* node_modules
@@ -45,12 +46,15 @@ rm -rf "$work"
 pip=(--quiet --disable-pip-version-check --no-compile)
 python3 -m venv "$work/.venv"
 "$work/.venv/bin/pip" install "${pip[@]}" --requirement "$here/../python-app/requirements.txt"
-install before "$release"
-install after "$root/dist"
+install before "$release" "$release/examples"
+install after "$root/dist" "$release/examples"
+install today "$root/dist" "$root/examples"
 
 node "$root/node_modules/typescript/bin/tsc" --project "$work/after"
 synth before
 synth after
+synth today
 
 cd "$root"
+node --require tsx/cjs "$here/check-errors.ts" "$work"/{after,today}/examples/*/cdk.out
 node --require tsx/cjs "$here/compare.ts" "$work/before/examples" "$work/after/examples"

@@ -101,8 +101,10 @@ function synthesize(folder: string): string {
   const asset = join(App.of(provider)?.outdir ?? '', `asset.${provider.handlerHash}`);
   const files = readdirSync(asset, { recursive: true, encoding: 'utf8' }).map((name) => join(asset, name));
   expect(files.filter((file) => statSync(file).isFile() && readFileSync(file).includes(TOKEN))).toEqual([]);
-  const warnings = provider.node.metadata.filter(({ type }) => type === 'aws:cdk:warning').map(({ data }) => data);
-  return [readFileSync(join(asset, 'company_utils.py'), 'utf8'), ...warnings].join('\n');
+  provider.node.validate();
+  const list = (level: string) => provider.node.metadata.filter(({ type }) => type === level).map(({ data }) => data);
+  const errors = list('aws:cdk:error').map((error) => `error: ${error}`);
+  return [readFileSync(join(asset, 'company_utils.py'), 'utf8'), ...list('aws:cdk:warning'), ...errors].join('\n');
 }
 
 describe('the private package is deployed if its index is named in', () => {
@@ -367,10 +369,10 @@ test('if uv and pip have different indexes, a warning names the one that is igno
   expect(deploy(aHandler(REQUIREMENTS))).toMatch(/^private\nuv installs .* and ignores .* \(from pip's settings\)/);
 });
 
-test("pip's extra-index-url causes a warning, because pip has no order of indexes", () => {
+test("pip's extra-index-url is an error, because pip has no order of indexes", () => {
   useMachine(['uv', 'pip'], { PIP_EXTRA_INDEX_URL: privateIndex });
 
-  expect(deploy(aHandler(REQUIREMENTS))).toContain('takes the highest version from any of them');
+  expect(deploy(aHandler(REQUIREMENTS))).toMatch(/^error: .*takes the highest version from any of them/m);
 });
 
 test('a pip that cannot start does not keep uv from installing', () => {

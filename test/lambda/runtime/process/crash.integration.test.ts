@@ -3,7 +3,7 @@
  * bundled and minified, as it is for users.
  */
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
@@ -249,17 +249,25 @@ describe('a method that tolerates the error of its last call, which has an uncha
   });
 
   test('still calls create in the rollback, if that has changed the thing in place', async () => {
+    const file = path.join(folder, 'size');
+    writeFileSync(file, '1');
+    const read = `require('fs').readFileSync(${JSON.stringify(file)}, 'utf8')`;
+    const write = `require('fs').writeFileSync.bind(undefined, ${JSON.stringify(file)})`;
     const { resize } = anEnvironment(
       `defineHandler({
-      create: (r) => tolerate().then(() => (console.log('SIZE ' + r.properties.size), { physicalResourceId: 'app-7' })),
+      create: (r) => tolerate().then(() => (${write}(r.properties.size), { physicalResourceId: 'app-7' })),
       update: 'replace',
+      read: (r) => ({ properties: { name: 'bob', size: ${read} } }),
       delete() {},
     })`,
       'app-7',
     );
-    await resize('1', '2');
 
-    expect((await resize('2', '1')).log).toContain('SIZE 1');
+    await resize('1', '2');
+    expect(readFileSync(file, 'utf8')).toBe('2');
+
+    await resize('2', '1');
+    expect(readFileSync(file, 'utf8')).toBe('1');
   });
 });
 

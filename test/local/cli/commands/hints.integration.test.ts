@@ -6,6 +6,7 @@ import { App, CfnOutput, CfnResource, CustomResource, Duration, Stack } from 'aw
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { PhysicalResourceId, Provider } from 'aws-cdk-lib/custom-resources';
 import { AwsCall, ProviderHandler, ProviderTransport, ResourceProvider, TypedCustomResource } from '../../../../src';
+import { acknowledge } from '../../../support/acknowledge';
 import { SimulatedAws } from '../../../support/fakes/simulated-aws';
 import { anApp } from '../support/app';
 import { runCli } from '../support/run-cli';
@@ -167,7 +168,9 @@ test('a renamed AwsCall gets a hint only if its onDelete was sent', async () => 
       action,
       parameters: { SecretId: 'db', ...more },
     });
-    new AwsCall(new Stack(app, 'Shop'), id, {
+    const stack = new Stack(app, 'Shop');
+    acknowledge(stack, 'identityIsMissing');
+    new AwsCall(stack, id, {
       onCreate: { ...call('restoreSecret'), physicalResourceId: PhysicalResourceId.of(physicalResourceId) },
       onDelete: call('deleteSecret', { RecoveryWindowInDays }),
       resources: ['*'],

@@ -17,6 +17,7 @@ export const handler = defineHandler({
     if (name === 'half') await checkpoint(name, String);
     throw new Error('rejected');
   },
+  read: ({ physicalResourceId: name }) => (name === 'bob' ? { properties: { name } } : undefined),
   delete() {
     throw new Error('in use');
   },

@@ -3,7 +3,16 @@
 import pytest
 from aws_cdk import Duration
 from aws_cdk import aws_lambda as lambda_
-from cdk_custom_resource_kit import OutputType, ProviderHandler, ResourceProvider, TypedCustomResource
+from aws_cdk.assertions import Template
+from cdk_custom_resource_kit import (
+    DeployTask,
+    Job,
+    OutputType,
+    ProviderHandler,
+    ResourceProvider,
+    SharedFunctionProps,
+    TypedCustomResource,
+)
 
 
 @pytest.fixture
@@ -44,6 +53,17 @@ def test_a_property_that_cannot_be_sent(stack, provider):
         )
 
     assert_message(error, "Shop/Wait", "properties.for", "Duration", "to_seconds()")
+
+
+def test_a_prop_of_the_shared_function_on_a_task(stack, handler_folder):
+    job = Job.from_handler(ProviderHandler.from_asset(handler_folder, "index.handler"))
+    with pytest.raises(RuntimeError) as error:
+        DeployTask(stack, "Wrong", job=job, memory_size=3008)
+
+    DeployTask(stack, "Right", job=job, shared_function=SharedFunctionProps(memory_size=3008))
+
+    assert_message(error, "Shop/Wrong", "Job.from_handler", "move memory_size into shared_function")
+    Template.from_stack(stack).has_resource_properties("AWS::Lambda::Function", {"MemorySize": 3008})
 
 
 def test_a_function_where_a_provider_belongs(stack):

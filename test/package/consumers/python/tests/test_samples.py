@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 from aws_cdk import Stack, aws_ec2, aws_rds, aws_s3, aws_sqs
-from aws_cdk.assertions import Template
+from aws_cdk.assertions import Annotations, Match, Template
 
 PAGES = Path.cwd()
 
@@ -35,3 +35,4 @@ def test_the_sample_declares_its_resource(page: str, stack: Stack) -> None:
     exec(sample, create_surroundings(stack))
 
     Template.from_stack(stack).resource_count_is(f"Custom::{page.title().replace('-', '')}", 1)
+    Annotations.from_stack(stack).has_no_error("*", Match.any_value())

@@ -126,6 +126,17 @@ def test_the_warning_changes_no_property_and_can_be_acknowledged(stack):
     ]
 
 
+def test_it_is_an_error_unless_it_is_acknowledged(stack):
+    add(NestedStack(stack, "Nested"), a_model(SecretStr), value=PLAIN)
+    resource = add(stack, a_model(SecretStr), value=PLAIN)
+
+    Acknowledgements.of(resource).acknowledge_warning("cdk-custom-resource-kit:secretInTemplate")
+
+    [error] = Annotations.from_stack(stack).find_error("*", Match.any_value())
+    assert error.id.startswith("/Shop/Nested/")
+    assert 'call acknowledge_warning("cdk-custom-resource-kit:secretInTemplate")' in error.entry.data
+
+
 def test_with_the_advised_arn_the_handler_reads_the_secret_and_the_template_lacks_it(stack, monkeypatch):
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
     with mock_aws():

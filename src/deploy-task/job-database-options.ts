@@ -6,8 +6,7 @@ export interface JobDatabaseOptions {
   /**
    * The secret with the `username` and the `password` to log in with. Its `host` and `port` are not used.
    *
-   * Neither is its `dbname`. If that is another database, and you pass no `databaseName`, the job logs a warning, or
-   * fails if the server was created without a name.
+   * Neither is its `dbname`. If that is another database, and you pass no `databaseName`, the job fails.
    *
    * If you import the secret without its customer managed key, call the key's `grantDecrypt` for the task.
    *

@@ -1,5 +1,5 @@
 /** `AwsCall`s that keep rows in a table: a numbered list, and one without `identity`. */
-import { App, CfnResource, Stack } from 'aws-cdk-lib';
+import { Annotations, App, CfnResource, Stack } from 'aws-cdk-lib';
 import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 import { AwsCall, type AwsChangeCall } from 'cdk-custom-resource-kit';
 
@@ -20,6 +20,8 @@ export function synth(outdir: string, variation: Variation): string {
   const { tenants = ['blue', 'green'], settingsId = 'Settings', last: lastName = 'one' } = variation;
   const app = new App({ outdir, stackTraces: false });
   const stack = new Stack(app, 'Released');
+  // The upgrade step for an error of synthesis.
+  Annotations.of(stack).acknowledgeWarning('cdk-custom-resource-kit:identityIsMissing');
   const calls = tenants.map(
     (name, index) =>
       new AwsCall(stack, `Tenant${index}`, {

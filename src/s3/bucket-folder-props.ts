@@ -82,8 +82,8 @@ export interface BucketFolderProps extends SharedFunctionProps {
    * `config.json` matches at any depth, and `/config.json` only at the root. Files that are already deployed
    * are deleted at once. `.DS_Store`, `._*`, `Thumbs.db` and `desktop.ini` are always left out.
    *
-   * Wildcards skip hidden names. So synthesis rejects a hidden file that only its dot keeps from being excluded, and one
-   * that often holds secrets, such as `.env` or `.git`. Exclude it by name, or publish it with `!`, as in `!.env`.
+   * Wildcards skip hidden names, so `private/**` misses `private/.key`. Synthesis rejects such a file, and one that
+   * often holds secrets, such as `.env` or `.git`. Exclude it by name, or publish it with `!`, as in `!.env`.
    *
    * A file that you exclude from an archive, or with a leading slash, is still uploaded to the private asset bucket.
    *

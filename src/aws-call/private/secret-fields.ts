@@ -4,15 +4,25 @@ import { spellName } from '../../private/checks';
 import { addWarning } from '../../private/warnings';
 import { SentCall, SentCalls } from '../../wire/aws-call';
 
-/** How AWS names the fields that hold a secret. */
-const SECRET_NAME = /(?:Password|Secret(?:AccessKey|Binary|Key|String)?|PrivateKey\w*|KeyMaterial|Plaintext|Token)$/i;
+const endingWith = (...names: readonly string[]): RegExp => new RegExp(`(?:${names.join('|')})$`, 'i');
 
-/** Of those: cursors, tokens that order requests, and values that are published. */
-const PUBLIC_NAME =
-  /(?:(?:Next\w*|Continuation|Pag(?:e|ination)|Change|Lock|Sequence|Idempotency|Request|Verification)_?Token|PublicKeyMaterial)$/i;
+/** How AWS names the fields that hold a secret. */
+const SECRET_NAME = endingWith(
+  'Password|Passphrase|Token|Plaintext',
+  'Secret(?:AccessKey|Binary|Code|Key|String|Value)?',
+  '(?:Api|Auth|Stream)Key|PrivateKey\\w*|KeyMaterial',
+  'ActivationCode|Base32StringSeed|BasicAuthCredentials|CustomerGatewayConfiguration',
+);
+
+/** Of those: cursors, tokens that order requests, and values that are published or encrypted. */
+const PUBLIC_NAME = endingWith(
+  '(?:Next\\w*|Continuation|Page|Pagination)_?Token',
+  '(?:Change|Client|Conditional|Creation|Idempotency|Lock|Request|Sequence|Update|Version)_?Token',
+  'Verification_?Token|PublicKeyMaterial|CiphertextBlob',
+);
 
 /**
- * The keys of API Gateway and AppSync, by service, action and path. Neither their names nor the SDK's models mark them.
+ * API keys whose names do not show it, by service, action and path.
  *
  * @see https://docs.aws.amazon.com/apigateway/latest/api/API_ApiKey.html
  * @see https://docs.aws.amazon.com/appsync/latest/APIReference/API_ApiKey.html
@@ -20,6 +30,8 @@ const PUBLIC_NAME =
 const API_KEYS = [
   /^api-gateway \w+(?:Api|UsagePlan)Keys? (?:items\.[^.]+\.)?value$/i,
   /^appsync \w+ApiKeys? (?:apiKey|apiKeys\.[^.]+)\.id$/i,
+  /^(?:grafana|location) \w+ (?:serviceAccountToken\.)?key$/i,
+  /^ivs \w+ streamKeys?\.(?:[^.]+\.)?value$/i,
 ];
 
 /** A field of a call's response, or of a job's result. */
@@ -31,7 +43,8 @@ export interface Field {
 /** @param message what shows the field, and the fix */
 export function warnIfSecret(scope: Construct, { path, call }: Field, message: string): void {
   const isApiKey = API_KEYS.some((pattern) => pattern.test(`${call?.service} ${call?.action} ${path}`));
-  if (!isApiKey && !SECRET_NAME.test(path)) return;
+  const isDecrypted = call?.service === 'ssm' && call.parameters?.WithDecryption === true && path.endsWith('.Value');
+  if (!isApiKey && !isDecrypted && !SECRET_NAME.test(path)) return;
   addWarning(scope, 'unmaskedOutput', message, { isHarmless: PUBLIC_NAME.test(path) });
 }
 

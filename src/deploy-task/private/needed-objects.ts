@@ -70,6 +70,6 @@ function describeRace(deleter: CfnResource, isCycle: boolean): string {
 
   return (
     `${spellName('onDestroy')} refers to a bucket whose objects ${path} deletes ${when}. ${fix}. If the job does ` +
-    'not read those objects, acknowledge this warning.'
+    'not read those objects, acknowledge this.'
   );
 }

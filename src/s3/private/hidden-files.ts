@@ -2,10 +2,18 @@
 import { CompileGlob, createExcludeTest } from '../file-pattern';
 
 /** These usually hold secrets, except for the templates that projects commit. */
-const PRIVATE = ['.env', '.env.*', '!.env*.{example,sample,template}', '.git', '.npmrc'];
+const PRIVATE = [
+  '.env{,rc,~,[._-]*}',
+  '!.env*.{dist,example,sample,template}',
+  '.{git,hg,svn}',
+  '.{aws,ssh,dev.vars,git-credentials,htpasswd,netrc,npmrc,pypirc}',
+];
 
-/** A wildcard skips a name with a leading dot, so `private/**` misses `private/.key`. This puts a letter before it. */
-const unhide = (text: string): string => text.replace(/(?<=^|^!|\/)\./g, 'h.');
+/**
+ * A wildcard skips a name with a leading dot, so `private/**` misses `private/.key`. This puts a character before the
+ * dot, from Unicode's private use area.
+ */
+const unhide = (text: string): string => text.replace(/(?<=^|^!|\/)\./g, '\uE000.');
 
 /**
  * | a hidden file                                   | is        |

@@ -9,7 +9,7 @@ afterAll(removeTemporaryFolders);
 test.each([true, false])(
   'with annotationsInValidationReport %s, only the stack with the error does not deploy, and it can be destroyed',
   async (flag) => {
-    const context = ['--context', `@aws-cdk/core:annotationsInValidationReport=${flag}`];
+    const context = flag ? ['--context', '@aws-cdk/core:annotationsInValidationReport=true'] : [];
     // With CDK_VALIDATION=false, the CLI would read the report that an earlier synthesis has left in the folder.
     const run = async (words: string, environment = {}) =>
       cdk([...words.split(' '), ...context, ...app('errors', temporaryFolder())], { environment });

@@ -24,11 +24,11 @@ test('the warnings name both calls, and what to repeat', () => {
 
   expect(warn({ onUpdate, onDelete: call('deleteSecret') })).toEqual([
     "onUpdate has a region, but onDelete does not, so it acts in the stack's own region. Repeat region in onDelete. " +
-      "If onDelete is meant for the stack's region, acknowledge this warning. " +
+      "If onDelete is meant for the stack's region, acknowledge this. " +
       '[ack: cdk-custom-resource-kit:callsInOtherPlaces]',
     "onUpdate has an assumedRoleArn, but onDelete does not, so it acts in the stack's own account. Repeat " +
       "assumedRoleArn and externalId in onDelete. If onDelete is meant for the function's own role, acknowledge " +
-      'this warning. [ack: cdk-custom-resource-kit:callsInOtherPlaces]',
+      'this. [ack: cdk-custom-resource-kit:callsInOtherPlaces]',
   ]);
 });
 

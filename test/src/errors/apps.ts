@@ -207,6 +207,8 @@ export const HARMLESS: readonly (readonly [string, ErrorId, Declare])[] = [
     'unmaskedOutput',
     read('SES', 'verifyDomainIdentity', { Domain: 'a.example' }, 'VerificationToken'),
   ],
+  ['the token of a creation', 'unmaskedOutput', read('EFS', 'createFileSystem', {}, 'CreationToken')],
+  ['an encrypted key', 'unmaskedOutput', read('KMS', 'generateDataKeyPair', {}, 'PrivateKeyCiphertextBlob')],
   ['the token for the next request', 'unmaskedOutput', read('CloudWatchLogs', 'putLogEvents', {}, 'nextSequenceToken')],
   [
     'a time in the ID of a call that runs once',
@@ -225,6 +227,19 @@ export const SECRET_FIELDS: readonly (readonly [string, Declare])[] = [
   ['a key of API Gateway', read('APIGateway', 'createApiKey', { name: 'shop' }, 'value')],
   ['a key of a usage plan', read('api-gateway', 'CreateUsagePlanKey', { usagePlanId: 'a', keyId: 'b' }, 'value')],
   ['a key of AppSync', read('AppSync', 'create_api_key', { apiId: 'shop' }, 'apiKey.id')],
+  ['a key of Location', read('Location', 'createKey', { KeyName: 'shop' }, 'Key')],
+  ['a token of Grafana', read('Grafana', 'createWorkspaceServiceAccountToken', {}, 'serviceAccountToken.key')],
+  ['a stream key', read('IVS', 'createStreamKey', { channelArn: 'arn' }, 'streamKey.value')],
+  ["a VPN's keys", read('EC2', 'createVpnConnection', {}, 'VpnConnection.CustomerGatewayConfiguration')],
+  ['an activation code', read('SSM', 'createActivation', { IamRole: 'shop' }, 'ActivationCode')],
+  [
+    'a decrypted parameter that is the physical ID',
+    (stack) => {
+      const physicalResourceId = PhysicalResourceId.fromResponse('Parameter.Value');
+      const parameters = { Name: 'db', WithDecryption: true };
+      addCall(stack, { onUpdate: { service: 'SSM', action: 'getParameter', parameters, physicalResourceId } });
+    },
+  ],
   [
     'a key in a moved call',
     read('AppSync', 'createApiKey', { apiId: 'shop' }, 'apiKey.id', {

@@ -181,7 +181,7 @@ describe('configureSharedFunctions', () => {
       'The options of configureSharedFunctions (logRetention, memorySize) do not reach ' +
         'Stack/ResourceProvider-AwsCall-Library, because another copy of cdk-custom-resource-kit has created it, from ' +
         `${path.join(otherFolder, 'assets', 'aws-call')} (cdk-custom-resource-kit 9.8.7). Configure the function with a ` +
-        'blueprint, which reaches every copy, and acknowledge this warning. Or install only one copy, unless a library ' +
+        'blueprint, which reaches every copy, and acknowledge this. Or install only one copy, unless a library ' +
         'bundles its own. [ack: cdk-custom-resource-kit:functionOfOtherCopy]',
     ]);
     expect(listWarnings(app, 'error')).toHaveLength(2);

@@ -21,6 +21,9 @@ describe.each<[string[], string[], string]>([
   [['api/.env.production'], [], 'api/.env.production'],
   [['.git/HEAD', '.git/objects/1'], [], '.git'],
   [['.npmrc'], [], '.npmrc'],
+  [['.envrc'], [], '.envrc'],
+  [['.env-prod'], [], '.env-prod'],
+  [['.aws/credentials'], [], '.aws'],
   [['[id]/.env'], [], '[[]id]/.env'],
   [['.env'], ['!*'], '.env'],
   [['.well-known/.env'], ['!.well-known'], '.well-known/.env'],
@@ -49,9 +52,9 @@ test('the advice for one file of .well-known keeps the others', () => {
 });
 
 test('other hidden files are published', () => {
-  const names = ['.env.example', '.gitignore', '.nojekyll', '.well-known/security.txt', 'web.env'];
+  const names = ['.env.dist', '.env.example', '.gitignore', '.nojekyll', '.well-known/security.txt', 'web.env'];
 
-  expect(publish(names, { exclude: ['*.map', 'private/**'] })).toEqual(names);
+  expect(publish(names, { exclude: ['*.map', 'private/**', 'h*'] })).toEqual(names);
 });
 
 test("an asset's .env is rejected, too", () => {

@@ -62,7 +62,7 @@ test('synthesis warns of a secret output that another Region reads', () => {
       'unencrypted SSM parameter. Store it in a Secret in this stack, with a secretName and with us-east-1 in ' +
       'replicaRegions. Let the other stack depend on this one, and read that name with Secret.fromSecretNameV2. The ' +
       'name must not end in a hyphen and six characters. ' +
-      'If the parameter is already deployed, acknowledge this warning, and deploy the Secret first. Then change the other stack, deploy it with ' +
+      'If the parameter is already deployed, acknowledge this, and deploy the Secret first. Then change the other stack, deploy it with ' +
       '--exclusively, deploy this one again, and rotate the secret. [ack: cdk-custom-resource-kit:secretCrossesRegions]',
   ]);
 });

@@ -46,7 +46,7 @@ def test_a_member_that_arrives_as_another_class_gets_one_warning(stack, outer, i
         "fields. Name Deny in the field's type, and give it a field that Allow lacks, such as "
         'kind: Literal["deny"] = "deny" (with pydantic, 2.8 or later). Under replace_on, the new field can replace a '
         "deployed thing, so first deploy the resource with removal_policy=RemovalPolicy.RETAIN, and later delete the old "
-        "thing yourself. If the handler does not need the class, acknowledge this warning. [ack: cdk-custom-resource-kit:arrivesAsOtherClass]"
+        "thing yourself. If the handler does not need the class, acknowledge this. [ack: cdk-custom-resource-kit:arrivesAsOtherClass]"
     ]
 
 

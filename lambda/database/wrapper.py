@@ -68,7 +68,8 @@ def _choose_name(dbname: object) -> str:
         return name
     named = "none" if given is None else f'"{given}"'
     raise RuntimeError(
-        f'The secret names the database "{dbname}", but the stack names {named}. Pass database_name to JobDatabase.'
+        f'The secret names the database "{dbname}", but the stack names {named}. Pass database_name to JobDatabase. '
+        f'If the stack is being deleted, set the secret\'s dbname to "{name}" instead.'
     )
 
 

@@ -21,6 +21,7 @@ import * as sfn from 'aws-cdk-lib/aws-stepfunctions';
 import { CustomResourceConfig } from 'aws-cdk-lib/custom-resources';
 import { aFunction } from './deploy-task/support';
 import {
+  aHandler,
   anApp,
   aProvider,
   aStack,
@@ -30,7 +31,7 @@ import {
   removeTemporaryFolders,
   theOne,
 } from './support';
-import { AwsCall, ProviderTransport, RelayProvider, ResourceProvider } from '../../src';
+import { AwsCall, DeployTask, Job, ProviderTransport, RelayProvider, ResourceProvider } from '../../src';
 import { DELIVERY_VARIABLE, STATE_MACHINE_VARIABLE } from '../../src/wire';
 
 afterAll(removeTemporaryFolders);
@@ -272,11 +273,24 @@ describe.each([true, false])('with aspect stabilization %s', (aspectStabilizatio
 
       const template = Template.fromStack(stack);
       template.allResources(FUNCTION, { DeletionPolicy: 'Retain' });
-      for (const type of [GRANTS, STATE_MACHINE])
+      for (const type of [GRANTS, STATE_MACHINE]) {
         template.hasResource(type, { DeletionPolicy: 'Delete', UpdateReplacePolicy: 'Delete' });
+      }
       template.allResources(POLICY, { DeletionPolicy: 'Delete' });
     },
   );
+
+  test.each([MissingRemovalPolicies, RemovalPolicies])('%p retains no policy of a job', (policies) => {
+    const stack = Stack.of(aPollingProvider());
+    const task = new DeployTask(stack, 'Task', { job: Job.fromHandler(aHandler()) });
+    new sqs.Queue(stack, 'Queue').grantSendMessages(task);
+    policies.of(stack.node.root).retain();
+
+    const template = Template.fromStack(stack);
+    const ids = Object.keys(template.findResources(POLICY));
+    expect(ids).toEqual(expect.arrayContaining(['JobRoleDefaultPolicy', 'InvokerPolicy'].map(expect.stringContaining)));
+    template.allResources(POLICY, { DeletionPolicy: 'Delete' });
+  });
 });
 
 describe.each<[string, string, (stack: Stack) => unknown]>([

@@ -6,8 +6,14 @@ const PRIVATE = [
   '.env{,rc,~,[._-]*}',
   '!.env*.{dist,example,sample,template}',
   '.{git,hg,svn}',
-  '.{aws,ssh,dev.vars,git-credentials,htpasswd,netrc,npmrc,pypirc}',
+  '.{aws,docker,kube,ssh,terraform}',
+  '.{dev.vars,git-credentials,htpasswd,netrc,npmrc,pypirc,yarnrc.yml}',
 ];
+
+/** Such a file is usually on some machines only, and the pattern also deletes the object of an earlier release. */
+export function excludesPrivateFile(pattern: string, compile: CompileGlob): boolean {
+  return createExcludeTest(PRIVATE, compile)(pattern.replace(/^(?:\*\*)?\/|\*$/g, ''));
+}
 
 /**
  * A wildcard skips a name with a leading dot, so `private/**` misses `private/.key`. This puts a character before the
@@ -51,5 +57,8 @@ export function findUnwantedFile(
   const pattern = (starts.find(isUnwanted) ?? file).replace(/[[*?]/g, '[$&]');
 
   const cause = isPrivate(file) ? 'It often holds secrets' : 'Wildcards in exclude skip hidden names';
-  return `The file "${file}" would be published. ${cause}. Add "${pattern}" to exclude, or "!${pattern}" to publish it.`;
+  return (
+    `The file "${file}" would be published. ${cause}. Add "${pattern}" to exclude, or "!${pattern}" to publish it. ` +
+    'If it is already deployed, only exclude deletes it at once, and you should rotate its secrets.'
+  );
 }

@@ -191,17 +191,18 @@ describe('the job reaches the database that the app means', () => {
     return synthesize(addTasks, { databaseName: 'shop' });
   }
   const listReached = () => log.flatMap((line) => /REACHED (.*)/.exec(line)?.[1] ?? []).map((json) => JSON.parse(json));
-  const listWarnings = () => log.filter((line) => line.includes('\tWARN\t'));
 
-  test("with pg and psql, and warns of the secret's other name until databaseName settles it", async () => {
+  test("with pg and psql, and fails for the secret's other name until databaseName settles it", async () => {
     secrets.fields = { dbname: 'reports' };
 
     await withCloudFormation(build(undefined), configure({ PSQL }), async (stack) => {
-      expect([findFailure(await stack.deploy()), listReached()]).toEqual([undefined, [['shop', 'shop']]]);
-      expect(listWarnings()).toEqual([expect.stringMatching(/"reports", but the stack names "shop".* databaseName/)]);
+      expect(findFailure(await stack.deploy())).toMatch(/"reports", but the stack names "shop".* databaseName/);
+      expect(listReached()).toEqual([]);
+
+      expect([findFailure(await update(stack, build('shop'))), listReached()]).toEqual([undefined, [['shop', 'shop']]]);
 
       log = [];
-      expect([findFailure(await update(stack, build('reports', ODD_NAME))), listWarnings()]).toEqual([undefined, []]);
+      expect(findFailure(await update(stack, build('reports', ODD_NAME)))).toBeUndefined();
       expect(listReached().sort()).toEqual([ODD_NAME, 'reports'].map((name) => [name, name]));
 
       log = [];

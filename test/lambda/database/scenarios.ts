@@ -125,6 +125,15 @@ export function describeWrapper({ tls: [query, mode], prepare }: Language): void
     },
   );
 
+  test('a stack that can no longer be updated gets past two names by a change of the secret', async () => {
+    const naming = (dbname?: string) => aSecret(JSON.stringify({ username: 'a', password: 'hunter2', dbname }));
+    secrets.responses = [naming('reports')];
+    const [, advised] = /being deleted, set the secret's dbname to "(\w+)"/.exec(await invoke()) ?? [];
+
+    secrets.responses = [naming(advised)];
+    expect([advised, await invoke()]).toEqual(['postgres', expect.stringMatching(/^\["postgresql:\S+\/postgres/)]);
+  });
+
   test.each(['shop#2', 'a?b', 'a/b', '..'])('the name %s is rejected', async (name) => {
     expect(await invoke({ [DATABASE_VARIABLES.name]: name })).toContain(`"${name}" cannot be in DATABASE_URL`);
   });

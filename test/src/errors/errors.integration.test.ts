@@ -1,7 +1,9 @@
 /** A finding that would deploy green and wrong is an error, unless the app acknowledges it. */
 import { Annotations, type App, NestedStack, Stack, Stage } from 'aws-cdk-lib';
+import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 import { Construct } from 'constructs';
 import { type Declare, ENV, HARMLESS, SECRET_FIELDS, WRONG } from './apps';
+import { AwsCall } from '../../../src';
 import { anApp, removeTemporaryFolders } from '../support';
 
 afterAll(removeTemporaryFolders);
@@ -91,6 +93,23 @@ test('a harmless variant does not hide a harmful one on the same construct, nor 
 
 test.each(SECRET_FIELDS)('%s counts as an unmasked secret', (_, declare) => {
   expect(synth(declare).errors).toEqual([expect.stringContaining(`${PREFIX}unmaskedOutput`)]);
+});
+
+test('a deployed call with secret outputs is not told to add identity, whose Update would rotate its key', () => {
+  const physicalResourceId = PhysicalResourceId.fromResponse('AccessKey.AccessKeyId');
+  const secret = 'AccessKey.SecretAccessKey';
+  const key = { UserName: 'ci', AccessKeyId: new PhysicalResourceIdReference() };
+  const calls = {
+    onUpdate: { service: 'IAM', action: 'createAccessKey', parameters: { UserName: 'ci' }, physicalResourceId },
+    onDelete: { service: 'IAM', action: 'deleteAccessKey', parameters: key },
+    resources: ['*'],
+  };
+  const declare: Declare = (stack) =>
+    new AwsCall(stack, 'Key', { ...calls, secretOutputs: [secret] }).getResponseField(secret);
+
+  expect(synth(declare).errors).toEqual([
+    expect.stringContaining('If the resource is deployed, acknowledge this until you replace the thing'),
+  ]);
 });
 
 test('the error for a missing identity offers a name, and never an empty list', () => {

@@ -64,6 +64,18 @@ test("an asset's .env is rejected, too", () => {
   expect(() => new BucketFolder(stack, 'Site', { bucket: new s3.Bucket(stack, 'Bucket'), assets })).toThrow('".env"');
 });
 
+test.each([
+  ['private/', 'private'],
+  ['docs/private/', 'docs/private'],
+  ['./docs', '/docs'],
+  ['./docs/private/**', '/docs/private/**'],
+])('the exclude %s, which matches nothing, is rejected until it is %s', (given, fix) => {
+  const names = ['docs/private/plan.pdf'];
+
+  expect(() => publish(names, { exclude: [given] })).toThrow(`so "${names[0]}" would be published. Write "${fix}".`);
+  expect(publish(names, { exclude: [fix] })).toEqual([]);
+});
+
 describe('a pattern in headers', () => {
   const toProps = (files: string) => ({ headers: [{ files, cacheControl: 'no-cache' }] });
 

@@ -3,7 +3,7 @@ import { Annotations, type App, NestedStack, Stack, Stage } from 'aws-cdk-lib';
 import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 import { Construct } from 'constructs';
 import { type Declare, ENV, HARMLESS, SECRET_FIELDS, WRONG } from './apps';
-import { AwsCall } from '../../../src';
+import { AwsCall, BucketFolder } from '../../../src';
 import { anApp, removeTemporaryFolders } from '../support';
 
 afterAll(removeTemporaryFolders);
@@ -89,6 +89,16 @@ test('a harmless variant does not hide a harmful one on the same construct, nor 
   });
 
   expect([errors, warnings.length]).toEqual([[expect.stringContaining('"AccessKey.SecretAccessKey"')], 2]);
+});
+
+test('a locked construct gets its error, too', () => {
+  const { errors } = synth((stack) => {
+    WRONG.filesExpire(stack);
+    const folder = stack.node.children.find((child) => child instanceof BucketFolder);
+    stack.node.addValidation({ validate: () => (folder?.node.lock(), []) });
+  });
+
+  expect(errors).toEqual([expect.stringContaining(`${PREFIX}filesExpire`)]);
 });
 
 test.each(SECRET_FIELDS)('%s counts as an unmasked secret', (_, declare) => {

@@ -51,7 +51,8 @@ describe("a resource of a handler with update: 'replace' and no read keeps its p
     expect(listProperties(stack)).toEqual(UNTYPED);
     expect(findStringWarnings(stack)).toEqual([
       "The handler has update: 'replace' and no read, so it receives numbers and booleans as strings, and " +
-        '"false" is truthy. Add read or a contract to receive them with their types. ' +
+        '"false" is truthy. Add read or a contract to receive them with their types. Adding read updates deployed ' +
+        'resources, and erases each output that it does not return. ' +
         '[ack: cdk-custom-resource-kit:propertiesAreStrings]',
     ]);
   });

@@ -22,7 +22,8 @@ export function noteHandlersWithoutRead(provider: IConstruct, handlers: readonly
     provider,
     'propertiesAreStrings',
     "The handler has update: 'replace' and no read, so it receives numbers and booleans as strings, and " +
-      '"false" is truthy. Add read or a contract to receive them with their types.',
+      '"false" is truthy. Add read or a contract to receive them with their types. Adding read updates deployed ' +
+      'resources, and erases each output that it does not return.',
   );
 }
 

@@ -17,8 +17,8 @@ class Outputs:
 
 
 def import_provider(stack):
-    return stack.node.try_find_child("Provider") or ResourceProvider.from_service_token(
-        stack, "Provider", "arn:aws:lambda:us-east-1:123456789012:function:provider"
+    return stack.node.try_find_child("Provider") or ResourceProvider.from_resource_provider_attributes(
+        stack, "Provider", service_token="arn:aws:lambda:us-east-1:123456789012:function:provider"
     )
 
 

@@ -83,7 +83,7 @@ export interface BucketFolderProps extends SharedFunctionProps {
    * are deleted at once. `.DS_Store`, `._*`, `Thumbs.db` and `desktop.ini` are always left out.
    *
    * Wildcards skip hidden names, so `private/**` misses `private/.key`. Synthesis rejects such a file, and one that
-   * often holds secrets, such as `.env` or `.git`. Exclude it by name, or publish it with `!`, as in `!.env`.
+   * often holds secrets, such as `.env` or `.git`. Exclude it by name, or publish it with `!`, as in `!/.env`.
    *
    * A file that you exclude from an archive, or with a leading slash, is still uploaded to the private asset bucket.
    *

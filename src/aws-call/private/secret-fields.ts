@@ -6,19 +6,20 @@ import { SentCall, SentCalls } from '../../wire/aws-call';
 
 const endingWith = (...names: readonly string[]): RegExp => new RegExp(`(?:${names.join('|')})$`, 'i');
 
-/** How AWS names the fields that hold a secret. */
+/** How AWS and jobs name the fields that hold a secret. */
 const SECRET_NAME = endingWith(
   'Password|Passphrase|Token|Plaintext',
   'Secret(?:AccessKey|Binary|Code|Key|String|Value)?',
   '(?:Api|Auth|Stream)Key|PrivateKey\\w*|KeyMaterial',
   'ActivationCode|Base32StringSeed|BasicAuthCredentials|CustomerGatewayConfiguration',
+  '(?:Connection|Database)Ur[il]|ConnectionString',
 );
 
 /** Of those: cursors, tokens that order requests, and values that are published or encrypted. */
 const PUBLIC_NAME = endingWith(
-  '(?:Next\\w*|Continuation|Page|Pagination)_?Token',
-  '(?:Change|Client|Conditional|Creation|Idempotency|Lock|Request|Sequence|Update|Version)_?Token',
-  'Verification_?Token|PublicKeyMaterial|CiphertextBlob',
+  '(?:Next\\w*|Continuation|Page|Pagination)Token',
+  '(?:Change|Client|Conditional|Creation|Idempotency|Lock|Request|Sequence|Update|Version)Token',
+  'VerificationToken|PublicKeyMaterial|CiphertextBlob',
 );
 
 /**
@@ -42,10 +43,12 @@ export interface Field {
 
 /** @param message what shows the field, and the fix */
 export function warnIfSecret(scope: Construct, { path, call }: Field, message: string): void {
+  // A job in Python returns `api_key`.
+  const name = path.replace(/[_-]/g, '');
   const isApiKey = API_KEYS.some((pattern) => pattern.test(`${call?.service} ${call?.action} ${path}`));
   const isDecrypted = call?.service === 'ssm' && call.parameters?.WithDecryption === true && path.endsWith('.Value');
-  if (!isApiKey && !isDecrypted && !SECRET_NAME.test(path)) return;
-  addWarning(scope, 'unmaskedOutput', message, { isHarmless: PUBLIC_NAME.test(path) });
+  if (!isApiKey && !isDecrypted && !SECRET_NAME.test(name)) return;
+  addWarning(scope, 'unmaskedOutput', message, { isHarmless: PUBLIC_NAME.test(name) });
 }
 
 /** `NoEcho` does not mask a physical ID. */

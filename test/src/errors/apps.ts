@@ -260,9 +260,8 @@ export const SECRET_FIELDS: readonly (readonly [string, Declare])[] = [
       addCall(stack, { onCreate, migratedFromAwsCustomResource: true });
     },
   ],
-  [
-    "a job's password",
-    (stack) =>
-      addTask(stack, kit.Job.lambdaFunction(aFunction(stack)), { outputs: { password: kit.OutputType.STRING } }),
-  ],
+  ...['password', 'api_key', 'secret-key', 'connectionString', 'DATABASE_URL'].map((name): [string, Declare] => [
+    `a job's ${name}`,
+    (stack) => addTask(stack, kit.Job.lambdaFunction(aFunction(stack)), { outputs: { [name]: kit.OutputType.STRING } }),
+  ]),
 ];

@@ -102,8 +102,14 @@ test('CRLF in a provider causes a warning only for scripts', () => {
   ]);
 });
 
+test('a folder that often holds secrets is reported once', () => {
+  const folder = aFolder({ ...HANDLER, 'db/.aws/config': '', 'db/.aws/credentials': '' });
+
+  expect(listWarnings(bundle(folder, { files: ['db'] }))).toEqual([expect.stringContaining('files includes db/.aws,')]);
+});
+
 test('files that often hold secrets cause a warning, until only the others are listed', () => {
-  const secret = ['db/.env', 'db/.env.local', 'db/.npmrc'];
+  const secret = ['db/.env', 'db/.env.local', 'db/.npmrc', 'db/id_rsa'];
   const others = ['db/.env.example', 'db/.env.test.sample', 'db/.environment', 'db/1.sql'];
   const folder = aFolder({ ...HANDLER, ...Object.fromEntries([...secret, ...others].map((name) => [name, ''])) });
 

@@ -1,4 +1,4 @@
-/** A folder publishes a hidden file only if the app can mean it. */
+/** A folder publishes a hidden or secret file only if the app can mean it. */
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { BucketFolder, type BucketFolderProps } from '../../../src';
@@ -24,6 +24,9 @@ describe.each<[string[], string[], string]>([
   [['.envrc'], [], '.envrc'],
   [['.env-prod'], [], '.env-prod'],
   [['.aws/credentials'], [], '.aws'],
+  [['id_rsa'], [], 'id_rsa'],
+  [['keys/id_ed25519'], ['!keys'], 'keys/id_ed25519'],
+  [['.vscode/sftp.json'], [], '.vscode/sftp.json'],
   [['[id]/.env'], [], '[[]id]/.env'],
   [['.env'], ['!*'], '.env'],
   [['.well-known/.env'], ['!.well-known'], '.well-known/.env'],
@@ -31,16 +34,18 @@ describe.each<[string[], string[], string]>([
   [['private/.cache/1', 'private/.cache/2'], ['private/**'], 'private/.cache'],
   [['.well-known/policy.txt'], ['*.txt', '!policy.txt', '**/*.txt'], '.well-known/policy.txt'],
 ])('%j with the exclude %j', (names, exclude, pattern) => {
+  const toPublish = pattern.includes('/') ? `!${pattern}` : `!/${pattern}`;
+
   test('is rejected, with both ways on', () => {
     const message = captureMessage(() => publish(names, { exclude }));
 
     expect(message).toMatch(`Stack/Site: The file "${names[0]}" would be published.`);
-    expect(message).toContain(`Add "${pattern}" to exclude, or "!${pattern}" to publish it.`);
+    expect(message).toContain(`Add "${pattern}" to exclude, or "${toPublish}" to publish it.`);
   });
 
   test('is left out with the first, and published with the second', () => {
     expect(publish(names, { exclude: [...exclude, pattern] })).toEqual([]);
-    expect(publish(names, { exclude: [...exclude, `!${pattern}`] })).toEqual(names);
+    expect(publish(names, { exclude: [...exclude, toPublish] })).toEqual(names);
   });
 });
 
@@ -51,8 +56,23 @@ test('the advice for one file of .well-known keeps the others', () => {
   expect(publish(names, { exclude: ['**/*.map', '.well-known/a.map'] })).toEqual(['.well-known/security.txt']);
 });
 
-test('other hidden files are published', () => {
-  const names = ['.env.dist', '.env.example', '.gitignore', '.nojekyll', '.well-known/security.txt', 'web.env'];
+test('the advice to publish a file at the root does not publish its namesakes', () => {
+  const names = ['.env', 'api/.env'];
+
+  expect(() => publish(names, { exclude: ['!/.env'] })).toThrow('The file "api/.env" would be published');
+  expect(publish(names, { exclude: ['!/.env', 'api/.env'] })).toEqual(['.env']);
+});
+
+test('other files are published', () => {
+  const names = [
+    '.env.dist',
+    '.env.example',
+    '.gitignore',
+    '.nojekyll',
+    '.well-known/security.txt',
+    'id_rsa.pub',
+    'web.env',
+  ];
 
   expect(publish(names, { exclude: ['*.map', 'private/**', 'h*'] })).toEqual(names);
 });

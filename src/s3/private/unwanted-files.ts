@@ -1,18 +1,13 @@
-/** Finds a hidden file that a folder would publish, although the app probably does not mean to. */
+/** Finds a file that a folder would publish, although the app probably does not mean to. */
+import { findSecretPart, mayHoldSecrets } from '../../packaging/shared/secret-files';
 import { CompileGlob, createExcludeTest } from '../file-pattern';
 
-/** These usually hold secrets, except for the templates that projects commit. */
-const PRIVATE = [
-  '.env{,rc,~,[._-]*}',
-  '!.env*.{dist,example,sample,template}',
-  '.{git,hg,svn}',
-  '.{aws,docker,kube,ssh,terraform}',
-  '.{dev.vars,git-credentials,htpasswd,netrc,npmrc,pypirc,yarnrc.yml}',
-];
+/** Stands for every name that may hold secrets. No path contains it. */
+const SECRETS = '\0';
 
 /** Such a file is usually on some machines only, and the pattern also deletes the object of an earlier release. */
-export function excludesPrivateFile(pattern: string, compile: CompileGlob): boolean {
-  return createExcludeTest(PRIVATE, compile)(pattern.replace(/^(?:\*\*)?\/|\*$/g, ''));
+export function excludesPrivateFile(pattern: string): boolean {
+  return findSecretPart(pattern.replace(/\*$/, '')) !== undefined;
 }
 
 /**
@@ -22,9 +17,9 @@ export function excludesPrivateFile(pattern: string, compile: CompileGlob): bool
 const unhide = (text: string): string => text.replace(/(?<=^|^!|\/)\./g, '\uE000.');
 
 /**
- * | a hidden file                                   | is        |
+ * | a file                                          | is        |
  * |-------------------------------------------------|-----------|
- * | that a pattern with `!` and a dot names         | published |
+ * | that a pattern with `!` names, not only matches | published |
  * | that usually holds secrets                      | rejected  |
  * | that `exclude` would have if it were not hidden | rejected  |
  * | otherwise, such as `.well-known/security.txt`   | published |
@@ -37,11 +32,15 @@ export function findUnwantedFile(
   exclude: readonly string[],
   compile: CompileGlob,
 ): string | undefined {
-  const hidden = files.filter((name) => /(?:^|\/)\./.test(name)).sort();
-  if (hidden.length === 0) return undefined;
+  const suspects = files.filter((name) => /(?:^|\/)\./.test(name) || findSecretPart(name) !== undefined).sort();
+  if (suspects.length === 0) return undefined;
 
-  const naming = exclude.filter((pattern) => /^!(?:.*\/)?\./.test(pattern));
-  const isPrivate = createExcludeTest([...PRIVATE, ...naming], compile);
+  const naming = exclude.filter(
+    (pattern) => /^!(?:.*\/)?\./.test(pattern) || (pattern.startsWith('!') && mayHoldSecrets(pattern.slice(1))),
+  );
+  const isPrivate = createExcludeTest([SECRETS, ...naming], (glob) =>
+    glob === SECRETS ? mayHoldSecrets : compile(glob),
+  );
   const isNamed = createExcludeTest(
     naming.map((pattern) => pattern.slice(1)),
     compile,
@@ -49,16 +48,18 @@ export function findUnwantedFile(
   const isCovered = createExcludeTest(exclude.map(unhide), compile);
 
   const isUnwanted = (name: string): boolean => isPrivate(name) || (isCovered(unhide(name)) && !isNamed(name));
-  const file = hidden.find(isUnwanted);
+  const file = suspects.find(isUnwanted);
   if (file === undefined) return undefined;
 
   // Offer one pattern for a whole hidden folder, such as `.git`.
   const starts = [...file.matchAll(/(?:^|\/)\.[^/]*/g)].map(({ 0: name, index }) => file.slice(0, index + name.length));
   const pattern = (starts.find(isUnwanted) ?? file).replace(/[[*?]/g, '[$&]');
+  // Without a slash, it would also publish the files of that name in other folders.
+  const toPublish = pattern.includes('/') ? `!${pattern}` : `!/${pattern}`;
 
   const cause = isPrivate(file) ? 'It often holds secrets' : 'Wildcards in exclude skip hidden names';
   return (
-    `The file "${file}" would be published. ${cause}. Add "${pattern}" to exclude, or "!${pattern}" to publish it. ` +
+    `The file "${file}" would be published. ${cause}. Add "${pattern}" to exclude, or "${toPublish}" to publish it. ` +
     'If it is already deployed, only exclude deletes it at once, and you should rotate its secrets.'
   );
 }

@@ -13,6 +13,7 @@
  * rule, whatever has caused it.
  */
 import { findEmulatorGap } from './reasons';
+import { reportsConflict } from '../../../lambda/shared/conflict';
 import { findMissingPackage, listInstallCommands } from '../../lambda/runtimes/missing-packages';
 import { PROCESS_PHRASES } from '../../shared/phrases';
 import { Inconclusive } from '../model/rule-book';
@@ -82,10 +83,6 @@ const UNAVAILABLE =
 /** A bug can cause these, too, such as an Update that never deletes old versions. */
 const QUOTA = /quota|limit|maximum|too many|exceed/i;
 
-/** The words of AWS's services, HTTP, databases, file systems and ownership checks for a thing that is in the way. */
-const TAKEN =
-  /already|exists|EEXIST|taken|in ?use|duplicate|unique|conflict|\b409\b|own(?:ed|er|s)\b|belongs|another|for deletion/i;
-
 const LOCAL_GAPS: readonly (readonly [string, MissingPrerequisite])[] = [
   [
     PROCESS_PHRASES.noEmulator,
@@ -140,7 +137,7 @@ export function toServiceWords(reason: string, examples: readonly Example[]): st
 
 /** Without visibility, only these words show that a Delete has succeeded and left the thing. */
 export function isNameTaken(reason: string): boolean {
-  return TAKEN.test(reason);
+  return reportsConflict(reason);
 }
 
 /** Whether the test service has stopped, so that no further scenario could be judged. */

@@ -1,4 +1,5 @@
 /** Recognizes a renamed construct in a deployment's events, because its old resource may have deleted the thing. */
+import { reportsConflict } from '../../../lambda/shared/conflict';
 import { HAS_NO_MARK } from '../../../lambda/shared/phrases';
 import { stripIdSuffix } from '../../../src/wire';
 import { AWS_CALL_TYPE } from '../../../src/wire/aws-call';
@@ -20,16 +21,13 @@ export function parseHandover(line: LogLine): Handover | undefined {
   return { message, logicalIds: [holder, leaving] };
 }
 
-/** How services report a name that is taken, and how the manual's handlers report another resource's ownership mark. */
-const TAKEN = /already exists|exists already|belongs? to|has another owner/i;
-
 /** A renamed construct is created while its old resource still has the thing. */
 export function mayBeFailedRename({ status, events }: StackResult): boolean {
   if (status !== 'UPDATE_ROLLBACK_COMPLETE') return false;
   // The result's own reason lacks the cause if the resource is in a nested stack.
   const reasons = events.flatMap((event) => (event.status === 'CREATE_FAILED' ? [event.reason ?? ''] : []));
   // The thing of a renamed construct would have its old resource's mark.
-  return reasons.some((reason) => TAKEN.test(reason) && !reason.includes(HAS_NO_MARK));
+  return reasons.some((reason) => reportsConflict(reason) && !reason.includes(HAS_NO_MARK));
 }
 
 /** @param settled the resources whose thing is known to have been handed over */

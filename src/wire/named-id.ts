@@ -19,6 +19,13 @@ export function formatNamedId(values: readonly unknown[]): string | undefined {
   return id === '' ? undefined : id;
 }
 
+/** Splits an ID into at most `count` values, as strings. */
+export function parseNamedId(id: string, count: number): string[] {
+  const parts = id.split('/');
+  const leading = parts.splice(0, count - 1).map((part) => part.replace(/%2[5F]/g, decodeURIComponent));
+  return parts.length > 0 ? [...leading, parts.join('/')] : leading;
+}
+
 function isScalar(value: unknown): boolean {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
 }

@@ -55,6 +55,8 @@ export async function callCreate(
 
   const setPhysicalResourceId = (id: string): void => {
     announcedId = id;
+    // The thing stays after a failure, so the reason must name it.
+    if (strategy.recordsFirst) recordId(id, false);
   };
 
   signal.throwIfAborted();

@@ -201,9 +201,7 @@ export class Outcome {
       try {
         const returned = await definition.handlers.delete({ ...created.request, signal: this.#cleanup.signal });
         if (isPending(returned)) {
-          this.#problems.push(
-            `"${getId(created)}" is still being deleted, and the runtime does not wait for that to finish.`,
-          );
+          this.#problems.push(`"${getId(created)}" is still being deleted. Deploy again only when it is gone.`);
         }
       } catch (reason) {
         this.#problems.push(`"${getId(created)}" was created and could not be deleted: ${formatError(reason)}`);

@@ -195,7 +195,7 @@ export class Operation {
   #isNothingToDelete(): boolean {
     const {
       request: { PhysicalResourceId, ResourceType },
-      definition: { handlers, contract, lacksDelete },
+      definition: { handlers, contract, lacksDelete, named },
       log,
     } = this.#context;
 
@@ -212,9 +212,9 @@ export class Operation {
       return true;
     }
     if (this.#placeholderId === UNKNOWN && !handlers.deleteUnknown) {
+      const fix = named?.hasMark === false ? 'Delete it yourself.' : 'Declare deleteUnknown to clean up in this case.';
       log.warn(
-        'delete was not called, because the failed Create reported no ID. Anything that it created is orphaned. ' +
-          'Declare deleteUnknown to clean up in this case.',
+        `delete was not called, because the failed Create reported no ID. Anything that it created is orphaned. ${fix}`,
         { PhysicalResourceId },
       );
       return true;

@@ -28,6 +28,8 @@ export interface Facts {
     readonly recreateIfMissing: boolean;
     readonly updateCreates?: boolean;
     readonly hasOwnEvidence?: boolean;
+    /** Whether it is a named handler with `hasMark: false`. */
+    readonly lacksMark?: boolean;
   };
   /** Whether a ready-made resource or a named handler can be asked which values the current thing has. */
   readonly canAsk?: boolean;
@@ -119,7 +121,8 @@ export function ifFoundById<Decision>(
   decision: Decision,
 ): Decision | Step | undefined {
   const { [lookup]: thing, unusedId: control } = observed;
-  if (!handler.hasRead) return undefined;
+  // Without a mark, another owner may have taken the name since.
+  if (!handler.hasRead || handler.lacksMark) return undefined;
   if (thing === undefined) return read(lookup);
   if (!thing.exists) return undefined;
   if (control === undefined) return read('unusedId');

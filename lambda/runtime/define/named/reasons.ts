@@ -1,4 +1,5 @@
 /** The messages about a named thing. python/custom_resource_kit/_named_reasons.py has the same ones. */
+import type { Target } from './calls';
 import type { MarkKind } from './marks';
 import { DELETE_SKIPPED, HAS_NO_MARK, IN_A_ROLLBACK, MARK_NOT_SHOWN } from '../../../shared/phrases';
 
@@ -13,6 +14,8 @@ export interface Obstacle {
 }
 
 const UNCHANGED = 'Nothing was changed.';
+const STORE_SAFELY =
+  'Store owner or shortOwner where no property or stack tag overwrites it, and the service keeps it as it is.';
 const IF_UNUSED = 'If it is new and unused after the rollback, delete it yourself';
 
 /** The thing is in the way of a Create or a replacement. */
@@ -25,6 +28,30 @@ export function describeTakenName({ name, kind, mark, changed }: Obstacle): stri
 
   if (changed.length > 0) return `${problem} ${describeRenameFix(changed, mark)}`;
   return `${problem} Choose another name. To adopt it instead, set its mark to ${mark}.`;
+}
+
+/** The same for a handler without marks, which cannot tell whose the thing is. */
+export function describeTakenNameWithoutMark(name: string): string {
+  return (
+    `"${name}" already exists. ${UNCHANGED} Choose another name. If you have renamed the construct, keep its logical ` +
+    'ID. If a failed deployment has left the thing, delete it yourself.'
+  );
+}
+
+/** The physical ID of a handler without marks does not show that the properties name its thing. */
+export function describeOtherName(name: string, id: string): string {
+  return (
+    `The properties name "${name}", but this resource's thing is "${id}". ${UNCHANGED} ` +
+    `Restore the defaults and the replaceOn with which it was created. ${IN_A_ROLLBACK}`
+  );
+}
+
+/** A default has changed since the thing was created, and the stack now passes the new one. */
+export function describeStatedDefault(name: string, deployed: string, stated: readonly string[]): string {
+  return (
+    `The properties name "${name}", but this resource's thing is "${deployed}", because a default has changed. ` +
+    `${UNCHANGED} To keep the thing, omit ${stated.join(' and ')}. To replace it, restore the old default.`
+  );
 }
 
 /** The old and the new name both lead to a plain mark, so they may lead to one thing. */
@@ -45,17 +72,43 @@ export function describeInvalidName(property: string, got: string): string {
   );
 }
 
-export function describeSkippedDelete(name: string, kind: MarkKind): string {
-  return `"${name}" ${DELETE_SKIPPED} ${describeMark(kind)}. It may be orphaned.`;
+export function describeSkippedDelete({ hasMark, name, id }: Target, kind: MarkKind): string {
+  if (hasMark) return `"${name}" ${DELETE_SKIPPED} ${describeMark(kind)}. It may be orphaned.`;
+  return `"${name}" was not deleted, because this resource's thing is "${id}". That may be orphaned.`;
 }
 
 export function describeUnseenMark(name: string, cause = 'Store owner or shortOwner in apply.'): string {
   return `${MARK_NOT_SHOWN} "${name}". ${cause}`;
 }
 
+export function describeWrongMark(name: string, mark: string): string {
+  return describeUnseenMark(name, `It shows "${mark}". ${STORE_SAFELY}`);
+}
+
+export function describeOverwrittenMark(name: string, mark: string | undefined): string {
+  const change = mark ? `changed the mark of "${name}" to "${mark}"` : `removed the mark of "${name}"`;
+  return `apply has ${change}, so the old properties were applied again. ${STORE_SAFELY}`;
+}
+
+/** `apply` has succeeded for a thing without a mark. */
+export function describeHiddenThing(name: string, cause = 'Match names in find as the service does.'): string {
+  return `find does not return "${name}" after apply. ${cause}`;
+}
+
+/** `apply` has succeeded, but `find` does not confirm that. */
+export function describeKeptThing(name: string): string {
+  return `"${name}" was not deleted. If this request has created it, delete it before you deploy again`;
+}
+
+/** The same for a thing that the request has adopted, which may hold data. */
+export function describeAdoptedThing(name: string, mark: string): string {
+  return `"${name}" existed before this request, and was not deleted. Set its mark to ${mark} before you deploy again`;
+}
+
 /** `apply` has failed between creating and marking a thing, or another owner has just created it. */
-export function describeUnmarkedThing(name: string): string {
-  return `"${name}" now exists without a mark. If this request has created it, delete it before you deploy again`;
+export function describeUnmarkedThing(name: string, kind: MarkKind): string {
+  const mark = kind === 'none' ? 'a mark' : "this resource's mark";
+  return `"${name}" now exists without ${mark}. If this request has created it, delete it before you deploy again`;
 }
 
 /** `apply` has reported that something exists, although `find` had found nothing. */

@@ -94,7 +94,7 @@ test('the runtime does not wait for a pending deletion, and the reason mentions 
   expect(returned).toMatchObject({
     answer: {
       Reason: expect.stringMatching(
-        /^no capacity\. "db-2" is still being deleted, and the runtime does not wait for that to finish\. \(/,
+        /^no capacity\. "db-2" is still being deleted\. Deploy again only when it is gone\. \(/,
       ),
     },
   });

@@ -181,7 +181,7 @@ describe('find', () => {
     const result = await declare({ find: () => things.get('a')?.mark as unknown as Thing }).create({ name: 'a' });
     const thing = things.get('a');
 
-    expect(result.reason).toMatch(/returned: "a" was not deleted; caused by: find must return/);
+    expect(result.reason).toMatch(/returned: "a" was not deleted.*; caused by: find must return/);
     expect(result.rollback?.status).toBe('SUCCESS');
     await declare().create({ name: 'a', size: 2 });
     expect(thing).toMatchObject({ size: 2 });

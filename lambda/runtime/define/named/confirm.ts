@@ -1,0 +1,139 @@
+/** Calls `apply`, and confirms with `find` what it has done. python/custom_resource_kit/_named_confirm.py has the same rules. */
+import { callApply, InvalidFound, listChangedNames, type Existing, type Target } from './calls';
+import {
+  describeConflict,
+  describeHiddenThing,
+  describeOverwrittenMark,
+  describeUnmarkedThing,
+  describeUnseenMark,
+  describeWrongMark,
+} from './reasons';
+import { SHORT_WAIT_MS, waitFor, type Lookup } from './wait';
+import { sha256 } from '../../../../src/wire/hash';
+import { reportsConflict } from '../../../shared/conflict';
+import { PROPAGATION_MS } from '../../../shared/denied';
+import { failWith, formatError } from '../../../shared/reason';
+import { ThingKept } from '../../methods/create';
+import { isPending } from '../../methods/parse-result';
+import { foldSpelling } from '../../things/changes';
+
+/** Calls `apply` for a thing that `find` has not found. If that fails, the error names a thing that will stay. */
+export async function applyToMissing(target: Target): Promise<unknown> {
+  return callApply(target, undefined).catch(async (error: unknown) => {
+    throw target.hasMark ? await explainFailure(target, error) : error;
+  });
+}
+
+/**
+ * | after `apply` has failed                         | the thing                                         |
+ * |--------------------------------------------------|---------------------------------------------------|
+ * | its error reports a conflict                     | stays: another delivery may have created it       |
+ * | in an Update, the mark shows only after a pause  | stays, for the same reason                        |
+ * | `find` shows no mark, or another                 | stays                                             |
+ * | otherwise                                        | is deleted if it has the mark                     |
+ *
+ * A Create needs no second row, because CloudFormation sends a Delete only if its failure is the response that counts.
+ */
+async function explainFailure(target: Target, error: unknown): Promise<unknown> {
+  const { request, name } = target;
+  const isConflict = reportsConflict(formatError(error));
+  const { existing, isPrompt } = await waitFor(target, isConflict ? 0 : SHORT_WAIT_MS, isOwnOrFailed);
+
+  const isOwn = existing?.isOwn === true;
+  // After a conflict, a thing with another mark is that owner's.
+  const mayBeNew = existing && !isOwn && (existing.kind === 'none' || !isConflict);
+  const unmarked = mayBeNew ? describeUnmarkedThing(name, existing.kind) : undefined;
+
+  if (isConflict || (isOwn && !isPrompt && request.requestType === 'Update')) {
+    return new ThingKept(unmarked ?? describeConflict(name, isOwn), { cause: error });
+  }
+  return unmarked ? new Error(unmarked, { cause: error }) : error;
+}
+
+/**
+ * Waits until `find` shows a new or adopted thing as the resource's, and warns if it does not.
+ *
+ * | `find` at last                                  | is a fault                                                     |
+ * |-------------------------------------------------|----------------------------------------------------------------|
+ * | returns an invalid result                       | always                                                         |
+ * | shows another mark                              | always                                                         |
+ * | shows no mark                                   | after the whole 90 seconds                                     |
+ * | returns nothing or throws, with marks           | never. The next deployment adopts an orphan                    |
+ * | the same without marks                          | after the whole 90 seconds, or if only a spelling has changed  |
+ *
+ * In the last row, `apply` may have written the current thing again, which the cleanup of a replacement would delete.
+ *
+ * @returns the fault, if any
+ */
+export async function confirm(target: Target): Promise<Error | undefined> {
+  const { hasMark, request, name } = target;
+  const { existing, failure, isOverdue } = await waitFor(target, PROPAGATION_MS, isOwnOrFailed);
+  if (existing?.isOwn) return undefined;
+
+  const cause = failure && formatError(failure.error);
+  request.log.warn(hasMark ? describeUnseenMark(name, cause) : describeHiddenThing(name, cause));
+
+  if (failure?.error instanceof InvalidFound) return failure.error;
+  if (existing?.mark) return new Error(describeWrongMark(name, existing.mark));
+  if (existing) return isOverdue ? new Error(describeUnseenMark(name)) : undefined;
+
+  const isHidden = !hasMark && (isOverdue || isRespelled(target));
+  return isHidden ? new Error(describeHiddenThing(name, cause)) : undefined;
+}
+
+function isRespelled(target: Target): boolean {
+  const { properties, oldProperties } = target.request;
+  const fold = (value: unknown): string => foldSpelling(String(value));
+
+  const changed = listChangedNames(target);
+  return changed.length > 0 && changed.every((name) => fold(properties[name]) === fold(oldProperties[name]));
+}
+
+/**
+ * Calls `apply` for the resource's thing. If that overwrites the mark, no later request could touch the thing, not even
+ * the rollback. So the old properties restore the mark before the Update fails.
+ */
+export async function applyInPlace(target: Target, existing: Existing): Promise<unknown> {
+  const { hasMark, request, name } = target;
+  const result = await callApply(target, existing);
+  if (!hasMark || isPending(result)) return result;
+
+  const after = await waitFor(target, PROPAGATION_MS, (last) => last.existing?.kind !== 'none');
+  if (after.existing === undefined || after.existing.isOwn) return result;
+  request.log.warn(describeUnseenMark(name));
+
+  // A mark that comes late may be another owner's. After a change of name, the old properties describe another thing.
+  const isLost = after.existing.kind === 'none' ? after.isOverdue : after.isPrompt;
+  if (!isLost || listChangedNames(target).length > 0 || request.issues.length > 0) return result;
+
+  const overwritten = { found: after.existing.found, mark: existing.mark };
+  const reversed = swapProperties(target);
+  if (await restoreMark(reversed, overwritten)) failWith(describeOverwrittenMark(name, after.existing.mark));
+
+  // There is no way back, so a failure would only get its rollback stuck.
+  return callApply(swapProperties(reversed), overwritten);
+}
+
+async function restoreMark(target: Target, overwritten: Pick<Existing, 'found' | 'mark'>): Promise<boolean> {
+  try {
+    await callApply(target, overwritten);
+  } catch (error) {
+    target.request.log.warn(`apply has failed with the old properties: ${formatError(error)}`, { error });
+    return false;
+  }
+
+  const { existing } = await waitFor(target, SHORT_WAIT_MS, isOwnOrFailed);
+  return existing?.isOwn === true;
+}
+
+/** The request gets a new token, because a service ignores a call that repeats one. */
+function swapProperties(target: Target): Target {
+  const { properties, oldProperties, idempotencyToken: token } = target.request;
+  const swapped = { properties: oldProperties, oldProperties: properties };
+  const idempotencyToken = sha256(token).slice(0, token.length);
+  return { ...target, request: { ...target.request, ...swapped, idempotencyToken } };
+}
+
+function isOwnOrFailed({ existing, failure }: Lookup): boolean {
+  return existing?.isOwn === true || failure !== undefined;
+}

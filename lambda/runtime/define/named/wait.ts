@@ -1,0 +1,55 @@
+/** Repeats `find`, because a service may be slow to show a change. A prompt service never waits. */
+import { findOnce, type Existing, type Target } from './calls';
+import { pause } from './pause';
+import { LAST_ATTEMPT_MS } from '../../../shared/denied';
+
+/** The limit for what may never happen. A failed `apply` has usually created nothing, and a deletion may be soft. */
+export const SHORT_WAIT_MS = 10_000;
+
+const FIRST_PAUSE_MS = 100;
+const MAX_PAUSE_MS = 5_000;
+
+/** One call of `find`. It has neither member if the thing does not exist. */
+export interface Lookup {
+  readonly existing?: Existing;
+  readonly failure?: { readonly error: unknown };
+}
+
+export interface Wait extends Lookup {
+  /** Whether the first lookup has ended the wait. */
+  readonly isPrompt: boolean;
+  /** Whether the service has had the whole limit, in vain. */
+  readonly isOverdue: boolean;
+}
+
+/**
+ * Returns the last lookup, and never throws. A wait takes at most a third of the time that is left beyond 5 seconds, so
+ * a unit test with the default timeout has none.
+ */
+export async function waitFor(target: Target, limitMs: number, isSettled: (last: Lookup) => boolean): Promise<Wait> {
+  const { deadline, signal } = target.request;
+  const startedAt = Date.now();
+  const allowedMs = Math.min(limitMs, (deadline.getTime() - startedAt - LAST_ATTEMPT_MS) / 3);
+
+  for (let attempt = 0; ; attempt += 1) {
+    const last = await lookUp(target);
+    const isPrompt = attempt === 0;
+    if (isSettled(last) || signal.aborted) return { ...last, isPrompt, isOverdue: false };
+
+    const waitedMs = Date.now() - startedAt;
+    // Fake timers stop the clock, and with it the test's service.
+    const isClockStopped = !isPrompt && waitedMs === 0;
+    if (waitedMs >= allowedMs || isClockStopped) return { ...last, isPrompt, isOverdue: waitedMs >= limitMs };
+
+    await pause(Math.ceil(Math.min(FIRST_PAUSE_MS * 2 ** attempt, MAX_PAUSE_MS, allowedMs - waitedMs)));
+  }
+}
+
+async function lookUp(target: Target): Promise<Lookup> {
+  try {
+    target.request.signal.throwIfAborted();
+    return { existing: await findOnce(target) };
+  } catch (error) {
+    return { failure: { error } };
+  }
+}

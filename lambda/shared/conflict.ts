@@ -1,4 +1,4 @@
-/** Recognizes an error which reports that a thing is in the way. python/custom_resource_kit/_named_target.py has the same words. */
+/** Recognizes an error which reports that a thing is in the way. python/custom_resource_kit/_named_confirm.py has the same words. */
 
 /** The words of AWS's services, HTTP, databases, file systems and ownership checks. MySQL only says `CREATE USER failed`. */
 export const CONFLICT_WORDS = [

@@ -71,6 +71,9 @@ class Context:
             idempotency_token=event.idempotency_token,
             deadline=datetime.fromtimestamp(self.deadline, timezone.utc),
             lambda_context=self.lambda_context,
+            _wanted=self.wanted,
+            _before=self.before,
+            _may_wait=getattr(self.lambda_context, "may_wait", True) is not False,
             _is_local=getattr(self.lambda_context, "is_local", False) is True or _LOCAL_VARIABLE in os.environ,
         )
 

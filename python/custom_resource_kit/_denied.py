@@ -15,8 +15,8 @@ from ._failure import log, read_scalar
 
 T = TypeVar("T")
 
-_PROPAGATION_SECONDS = 90
-_LAST_ATTEMPT_SECONDS = 5  # The last attempt starts this long before the deadline, so that its error is reported.
+PROPAGATION_SECONDS = 90
+LAST_ATTEMPT_SECONDS = 5  # The last attempt starts this long before the deadline, so that its error is reported.
 _MAX_PAUSE_SECONDS = 8
 
 _DENIED = re.compile(r"denied|unauthori[sz]ed|notauthori[sz]ed|authorizationerror|forbidden|^40[13]$", re.IGNORECASE)
@@ -33,8 +33,8 @@ def retry_while_denied(call: Callable[[], T], deadline: float, *, is_local: bool
         try:
             return call()
         except Exception as error:
-            has_time = is_local or time.time() + pause <= deadline - _LAST_ATTEMPT_SECONDS
-            if not (_may_be_allowed_later(error) and has_time and paused + pause <= _PROPAGATION_SECONDS):
+            has_time = is_local or time.time() + pause <= deadline - LAST_ATTEMPT_SECONDS
+            if not (_may_be_allowed_later(error) and has_time and paused + pause <= PROPAGATION_SECONDS):
                 raise
         log.warning("Access is denied. Retrying, because a new policy takes time to propagate.")
         time.sleep(0 if is_local else pause)

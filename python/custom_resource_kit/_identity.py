@@ -18,7 +18,7 @@ from typing import Any, Literal
 
 from ._event import Event
 from ._failure import RequestError
-from ._fields import match_fields
+from ._fields import list_field_names, match_fields
 from ._outdated import OutdatedParser
 from ._properties import Parser, convert_to_json
 from ._wire import (
@@ -41,6 +41,9 @@ class Identity:
 
     event: Event
     replace_on: ReplaceOn
+    kind: object
+    given: Mapping[str, object]
+    """The properties as the stack passes them."""
     properties: Any
     issues: list[str]
     ignored: list[str]
@@ -62,6 +65,18 @@ class Identity:
     @property
     def _fingerprint(self) -> str:
         return self.default_id[-16:-8]
+
+    def is_given(self, name: str) -> bool:
+        """Whether the stack passes a property. Otherwise it has its default."""
+        return self._find_key(name) in self.given
+
+    def parse_with(self, values: Mapping[str, object]) -> Any:
+        """Returns the properties as they would be if the stack passed these values."""
+        given = {**self.given, **{self._find_key(name): value for name, value in values.items()}}
+        return compute_identity(self.event, given, self.kind, self.replace_on).properties
+
+    def _find_key(self, name: str) -> str:
+        return (list_field_names(self.kind) and match_fields(self.kind, self.given).get(name)) or name
 
     def is_shown_by(self, physical_id: str) -> bool:
         """Whether a physical ID shows that its thing was created with these values."""
@@ -104,7 +119,7 @@ def compute_identity(event: Event, given: Mapping[str, object], kind: object, re
     # Only now, because other values would change whether an Update replaces a deployed thing.
     if parser.issues:
         properties = OutdatedParser().parse(kind, given)
-    return Identity(event, replace_on, properties, parser.issues, parser.ignored, values)
+    return Identity(event, replace_on, kind, given, properties, parser.issues, parser.ignored, values)
 
 
 def list_changes(now: Mapping[str, object], before: Mapping[str, object]) -> tuple[str, ...]:

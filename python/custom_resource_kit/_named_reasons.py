@@ -11,6 +11,9 @@ MarkKind = Literal["this ID", "plain", "another ID", "another owner", "none"]
 """Whose mark a thing has. The first three are this resource's. A plain mark comes from a `Handler`, and shows no ID."""
 
 _UNCHANGED = "Nothing was changed."
+_STORE_SAFELY = (
+    "Store owner or short_owner where no property or stack tag overwrites it, and the service keeps it as it is."
+)
 _IF_UNUSED = "If it is new and unused after the rollback, delete it yourself."
 
 
@@ -39,6 +42,30 @@ def describe_taken_name(obstacle: Obstacle) -> str:
     return f"{problem} Choose another name. To adopt it instead, set its mark to {obstacle.mark}."
 
 
+def describe_taken_name_without_mark(name: str) -> str:
+    """The same for a handler without marks, which cannot tell whose the thing is."""
+    return (
+        f'"{name}" already exists. {_UNCHANGED} Choose another name. If you have renamed the construct, keep its '
+        "logical ID. If a failed deployment has left the thing, delete it yourself."
+    )
+
+
+def describe_other_name(name: str, thing_id: str) -> str:
+    """The physical ID of a handler without marks does not show that the properties name its thing."""
+    return (
+        f'The properties name "{name}", but this resource\'s thing is "{thing_id}". {_UNCHANGED} '
+        f"Restore the defaults and the replace_on with which it was created. {IN_A_ROLLBACK}"
+    )
+
+
+def describe_stated_default(name: str, deployed: str, stated: list[str]) -> str:
+    """A default has changed since the thing was created, and the stack now passes the new one."""
+    return (
+        f'The properties name "{name}", but this resource\'s thing is "{deployed}", because a default has changed. '
+        f"{_UNCHANGED} To keep the thing, omit {' and '.join(stated)}. To replace it, restore the old default."
+    )
+
+
 def describe_ambiguous_name(obstacle: Obstacle) -> str:
     """The old and the new name both lead to a plain mark, so they may lead to one thing."""
     return f'"{obstacle.name}" may be this resource\'s current thing. {_UNCHANGED} {_describe_rename_fix(obstacle)}'
@@ -58,7 +85,10 @@ def describe_invalid_name(name: str, value: object) -> str:
     )
 
 
-def describe_skipped_delete(name: str, kind: MarkKind) -> str:
+def describe_skipped_delete(name: str, thing_id: str, kind: MarkKind | None) -> str:
+    """:param kind: None for a handler without marks"""
+    if kind is None:
+        return f'"{name}" was not deleted, because this resource\'s thing is "{thing_id}". That may be orphaned.'
     return f'"{name}" was not deleted, because it {_describe_mark(kind)}. It may be orphaned.'
 
 
@@ -66,9 +96,34 @@ def describe_unseen_mark(name: str, cause: str = "Store owner or short_owner in 
     return f'find does not show this resource\'s mark on "{name}". {cause}'
 
 
-def describe_unmarked_thing(name: str) -> str:
+def describe_wrong_mark(name: str, mark: str) -> str:
+    return describe_unseen_mark(name, f'It shows "{mark}". {_STORE_SAFELY}')
+
+
+def describe_overwritten_mark(name: str, mark: str | None) -> str:
+    change = f'changed the mark of "{name}" to "{mark}"' if mark else f'removed the mark of "{name}"'
+    return f"apply has {change}, so the old properties were applied again. {_STORE_SAFELY}"
+
+
+def describe_hidden_thing(name: str, cause: str = "Match names in find as the service does.") -> str:
+    """`apply` has succeeded for a thing without a mark."""
+    return f'find does not return "{name}" after apply. {cause}'
+
+
+def describe_kept_thing(name: str) -> str:
+    """`apply` has succeeded, but `find` does not confirm that."""
+    return f'"{name}" was not deleted. If this request has created it, delete it before you deploy again.'
+
+
+def describe_adopted_thing(name: str, mark: str) -> str:
+    """The same for a thing that the request has adopted, which may hold data."""
+    return f'"{name}" existed before this request, and was not deleted. Set its mark to {mark} before you deploy again.'
+
+
+def describe_unmarked_thing(name: str, kind: MarkKind) -> str:
     """`apply` has failed between creating and marking a thing, or another owner has just created it."""
-    return f'"{name}" now exists without a mark. If this request has created it, delete it before you deploy again.'
+    mark = "a mark" if kind == "none" else "this resource's mark"
+    return f'"{name}" now exists without {mark}. If this request has created it, delete it before you deploy again.'
 
 
 def describe_conflict(name: str, *, has_own_mark: bool) -> str:

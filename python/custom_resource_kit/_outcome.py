@@ -21,8 +21,8 @@ class Outcome:
         self._functions, self._named = context.functions, context.named
         self.created: list[str] = []
         """The IDs of the things that a failure deletes. In an Update, this request is known to have created them."""
-        self._spared: str | None = None
-        """The ID of a thing that `create` may have adopted, which the module never deletes."""
+        self.spared: list[str] = []
+        """The last is the ID of a thing that `create` may have adopted, which the module never deletes."""
         self.is_found_by_name = False
         """Whether another library has generated the ID, and `read` finds its thing with the new properties."""
 
@@ -35,7 +35,7 @@ class Outcome:
         if is_new or (self._event.request_type == "Create" and not self._named and self._try_to_format(thing_id)):
             self.created.append(thing_id)
         elif thing_id != self._current_id:
-            self._spared = thing_id
+            self.spared.append(thing_id)
 
     def is_current(self, thing_id: str) -> bool:
         """The thing of a generated ID is found by its properties, so its old name is that same thing."""
@@ -74,8 +74,8 @@ class Outcome:
                 physical_id, created = valid_id, created[1:]
         if "delete" in self._functions:
             reasons += filter(None, map(self._clean_up, created))
-            if self._spared:
-                reasons.append(describe_spared_thing(self._spared, suggests_checkpoint=not self._named))
+            if self.spared:
+                reasons.append(describe_spared_thing(self.spared[-1], suggests_checkpoint=not self._named))
         return {"Status": "FAILED", "PhysicalResourceId": physical_id, "Reason": " ".join(reasons)}
 
     def _try_to_format(self, thing_id: str) -> str | None:
@@ -97,6 +97,6 @@ class Outcome:
             reason = self._context.report(error)
             return f'"{thing_id}" could not be deleted, and may be orphaned: {reason}'
         if isinstance(returned, Result) and returned.pending is not None:
-            return f'"{thing_id}" is still being deleted.'
+            return f'"{thing_id}" is still being deleted. Deploy again only when it is gone.'
         # A named handler records a thing before creating it, so there may have been none.
         return "" if self._named else f'delete was called for the new "{thing_id}".'

@@ -9,6 +9,7 @@ from typing import Any, Generic, TypeVar
 
 from ._denied import retry_while_denied
 from ._event import RequestType
+from ._identity import Identity
 from ._secrets import register_secret
 from ._wire import bind_mark, matches_mark, shorten_mark
 
@@ -78,6 +79,10 @@ class Request(Generic[P]):
     """In `poll`, the last `pending` value."""
     lambda_context: Any = field(repr=False)
     _checkpoints: list[str] = field(default_factory=list, repr=False)
+    _spared: list[str] = field(default_factory=list, repr=False)
+    _wanted: Identity = field(repr=False)
+    _before: Identity = field(repr=False)
+    _may_wait: bool = field(repr=False)
     _tested_marks: list[object] = field(default_factory=list, repr=False)
     _is_local: bool = field(repr=False)
     _may_retry: bool = field(default=True, repr=False)

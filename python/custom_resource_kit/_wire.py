@@ -148,6 +148,12 @@ def format_named_id(values: Sequence[object]) -> str | None:
     return "/".join(leading + parts[-1:]) or None
 
 
+def parse_named_id(thing_id: str, count: int) -> list[str]:
+    """Splits an ID into at most `count` values, as strings."""
+    *leading, last = thing_id.split("/", count - 1)
+    return [*(part.replace("%2F", "/").replace("%25", "%") for part in leading), last]
+
+
 def shorten_mark(mark: str) -> str:
     return hash_parts(_strip_stack_uuid(mark))[:_SHORT_MARK_LENGTH]
 

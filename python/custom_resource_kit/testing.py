@@ -16,6 +16,7 @@ __all__ = ["DeploymentFailed", "LocalResource", "StackStuck"]
 
 Outputs = dict[str, str | list[str]]
 
+_DEFAULT_TIMEOUT_SECONDS = 300
 _MAX_POLLS = 720  # An hour of polls, at the shortest interval.
 _POLL_PAUSE_SECONDS = 0.01
 
@@ -41,7 +42,8 @@ class LocalResource:
     If the handler fails, `create` and `update` play the rollback, and then raise `DeploymentFailed`. If the rollback or
     `delete` fails, they raise `StackStuck`.
 
-    :param timeout: the function's timeout in seconds
+    :param timeout: the function's timeout in seconds, by default 300. Only if you pass it, a `NamedHandler` waits for a
+        service that is slow to show a change
     """
 
     def __init__(
@@ -51,7 +53,7 @@ class LocalResource:
         stack_name: str = "LocalStack",
         logical_resource_id: str = "Resource",
         resource_type: str = "Custom::Resource",
-        timeout: float = 300,
+        timeout: float | None = None,
     ) -> None:
         self._handler, self._timeout = handler, timeout
         self._address = {
@@ -174,7 +176,9 @@ class LocalResource:
         raise AssertionError(f"The {kind} is still pending after {_MAX_POLLS} polls: {response.get('Pending')!r}")
 
     def _invoke(self, event: object) -> Any:
-        response = self._handler(json.loads(json.dumps(event)), _Context(time.monotonic() + self._timeout))
+        timeout = _DEFAULT_TIMEOUT_SECONDS if self._timeout is None else self._timeout
+        context = _Context(time.monotonic() + timeout, may_wait=self._timeout is not None)
+        response = self._handler(json.loads(json.dumps(event)), context)
         if not isinstance(response, dict) or not {"Status", "PhysicalResourceId"} <= response.keys():
             raise TypeError("LocalResource takes a Handler. To test any other function, use the command line's check.")
         return response
@@ -202,6 +206,7 @@ class _Context:
     """https://docs.aws.amazon.com/lambda/latest/dg/python-context.html"""
 
     ends_at: float
+    may_wait: bool
     is_local: bool = True
     function_name: str = "local"
     function_version: str = "$LATEST"

@@ -23,6 +23,9 @@ export function serve(lookUp: RuntimeDependencies['findDefinition']): LambdaHand
   const isInLocalHost = process.env.CUSTOM_RESOURCE_KIT_PROJECT !== undefined;
   if (isInLocalHost) Error.stackTraceLimit = Math.max(Error.stackTraceLimit, LOCAL_STACK_FRAMES);
 
+  // A test's fake timers replace the global one, and would make a request hang.
+  const { setTimeout } = process.getBuiltinModule('node:timers');
+
   const dependencies: RuntimeDependencies = {
     put,
     findDefinition: lookUp,

@@ -12,7 +12,7 @@ export const QUIET = { statuses: ['ok', 'ok'], reports: null } as const;
 export const RESPELLINGS = ['Bob', 'bob.'];
 
 /** The ways in which a request fails after `apply` has created or changed the thing, and the size that it then has. */
-const FAILURES = [
+export const FAILURES = [
   { how: 'apply throws', size: 'bad', polls: false, left: '1' },
   { how: 'the outputs are too large', size: 'huge', polls: false, left: 'huge' },
   { how: 'poll throws', size: 'failing', polls: true, left: 'failing' },
@@ -24,7 +24,7 @@ const STRANGERS = [
   { whose: "another owner's thing", has: "has another owner's mark", isUnmarked: undefined },
 ];
 
-const EVERYDAY: readonly Scenario[] = [
+export const EVERYDAY: readonly Scenario[] = [
   {
     name: 'an update changes the thing',
     steps: [{}, { size: '2' }],
@@ -125,7 +125,7 @@ const MISSING: readonly Scenario[] = [
 ];
 
 /** The resource has retained its thing, and now would not. So only the library keeps a failure from deleting it. */
-const ADDED_BACK: readonly Step[] = [{ retain: true }, 'resource removed'];
+export const ADDED_BACK: readonly Step[] = [{ retain: true }, 'resource removed'];
 
 const OURS: readonly Scenario[] = [
   ...FAILURES.flatMap(({ how, size, polls, left }): Scenario[] => [
@@ -367,7 +367,10 @@ export function alsoCold(rows: readonly Scenario[]): Scenario[] {
   return rows.flatMap((row) => [row, { ...row, name: `${row.name} (new environments)`, cold: 'environment' }]);
 }
 
-const POLLED_EVERYDAY = withShape({ polls: true }, EVERYDAY).map((row) => ({ ...row, name: `${row.name} (polled)` }));
+export const POLLED_EVERYDAY = withShape({ polls: true }, EVERYDAY).map((row) => ({
+  ...row,
+  name: `${row.name} (polled)`,
+}));
 const SHORT_FOLDED = withShape({ hasShortMark: true }, FOLDED).map((row) => ({
   ...row,
   name: `${row.name} (short mark)`,

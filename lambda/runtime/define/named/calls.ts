@@ -1,7 +1,7 @@
 /** Calls the author's `find` and `apply` for one thing, and checks what they return. */
 import { bindMarks, classifyMark, type MarkKind, type Request } from './marks';
 import { describeType, isRecord } from '../../../shared/values';
-import { readOrigins } from '../../methods/origins';
+import { getNamedMembers } from '../../methods/named-members';
 import { findId } from '../../methods/parse-result';
 import type { NamedHandlers } from '../../types/named-form';
 import type { Properties } from '../../types/requests';
@@ -53,7 +53,7 @@ export async function findOnce(target: Target): Promise<Existing | undefined> {
 
 /** Whether the physical ID shows that its thing has the target's name. Without a mark, nothing else can. */
 export function isNamedById({ request, name, id }: Target): boolean {
-  return id === name || readOrigins(request).isIdOfValues;
+  return id === name || getNamedMembers(request).isIdOfValues;
 }
 
 function parseMark(found: unknown): string | undefined {

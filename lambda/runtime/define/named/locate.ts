@@ -7,7 +7,7 @@ import { isDefaultId } from '../../../../src/wire/default-id';
 import { formatNamedId, parseNamedId } from '../../../../src/wire/named-id';
 import { failWith } from '../../../shared/reason';
 import { describeType } from '../../../shared/values';
-import { readOrigins } from '../../methods/origins';
+import { getNamedMembers } from '../../methods/named-members';
 
 /**
  * @param id by default the name
@@ -55,7 +55,7 @@ export function locateByOldDefaults(target: Target): Target | undefined {
   const { replaceOn, hasMark, request, name, id } = target;
   if (!hasMark || name === id || isDefaultId(id)) return undefined;
 
-  const { given, oldGiven } = readOrigins(request);
+  const { given, oldGiven } = getNamedMembers(request);
   const parts = parseNamedId(id, replaceOn.length);
   const properties = { ...request.properties };
   const oldProperties = { ...request.oldProperties };

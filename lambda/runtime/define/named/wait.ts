@@ -1,7 +1,7 @@
 /** Repeats `find`, because a service may be slow to show a change. A prompt service never waits. */
 import { findOnce, type Existing, type Target } from './calls';
-import { pause } from './pause';
 import { LAST_ATTEMPT_MS } from '../../../shared/denied';
+import { getNamedMembers } from '../../methods/named-members';
 
 /** The limit for what may never happen. A failed `apply` has usually created nothing, and a deletion may be soft. */
 export const SHORT_WAIT_MS = 10_000;
@@ -31,17 +31,20 @@ export async function waitFor(target: Target, limitMs: number, isSettled: (last:
   const startedAt = Date.now();
   const allowedMs = Math.min(limitMs, (deadline.getTime() - startedAt - LAST_ATTEMPT_MS) / 3);
 
-  for (let attempt = 0; ; attempt += 1) {
+  for (let pausedMs = 0; ; ) {
     const last = await lookUp(target);
-    const isPrompt = attempt === 0;
+    const isPrompt = pausedMs === 0;
     if (isSettled(last) || signal.aborted) return { ...last, isPrompt, isOverdue: false };
 
-    const waitedMs = Date.now() - startedAt;
+    const elapsedMs = Date.now() - startedAt;
+    const waitedMs = Math.max(elapsedMs, pausedMs);
     // Fake timers stop the clock, and with it the test's service.
-    const isClockStopped = !isPrompt && waitedMs === 0;
+    const isClockStopped = !isPrompt && elapsedMs === 0;
     if (waitedMs >= allowedMs || isClockStopped) return { ...last, isPrompt, isOverdue: waitedMs >= limitMs };
 
-    await pause(Math.ceil(Math.min(FIRST_PAUSE_MS * 2 ** attempt, MAX_PAUSE_MS, allowedMs - waitedMs)));
+    const pauseMs = Math.ceil(Math.min(pausedMs + FIRST_PAUSE_MS, MAX_PAUSE_MS, allowedMs - waitedMs));
+    await getNamedMembers(target.request).sleep(pauseMs);
+    pausedMs += pauseMs;
   }
 }
 

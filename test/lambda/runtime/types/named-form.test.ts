@@ -34,6 +34,10 @@ const CASES: Case[] = [
   ],
   ['deleteUnknown', define(FIND, APPLY, DELETE, 'deleteUnknown: (_request, found) => found.arn.trim()')],
   [
+    'any result of find without a mark, which apply and delete get',
+    define('hasMark: false', 'find: async ({ properties }) => lookUp(properties.name)', APPLY, DELETE),
+  ],
+  [
     'a find that returns only the mark',
     define(
       'find: async ({ properties }) => «(await lookUp(properties.name))?.comment»',

@@ -74,3 +74,16 @@ def delete_found(request: Request[User], found: FoundUser) -> None: ...
 
 @named.delete  # type: ignore[arg-type]
 def delete_without_the_thing(request: Request[User]) -> None: ...
+
+
+unmarked = NamedHandler(User, replace_on=["name"], has_mark=False)
+marked: NamedHandler[User] = named
+
+
+@unmarked.find
+def find_any_value(request: Request[User]) -> str | None:
+    return request.properties.name
+
+
+@unmarked.delete
+def delete_any_value(request: Request[User], found: str) -> None: ...

@@ -33,7 +33,7 @@ class Service:
     def delete(self, request: Request[Any], _found: Found) -> None:
         del self.marks[request.properties["name"].lower()]
 
-    def declare(self, timeout: float = 300, **overrides: Callable[..., object]) -> LocalResource:
+    def declare(self, timeout: float | None = None, **overrides: Callable[..., object]) -> LocalResource:
         handler = NamedHandler(replace_on=["name"])
         for name, function in {"find": self.find, "apply": self.apply, "delete": self.delete, **overrides}.items():
             getattr(handler, name)(function)
@@ -115,7 +115,9 @@ def test_an_invalid_name_fails_before_apply(service: Service, name: object, reas
 
 
 def test_a_find_that_returns_only_the_mark_fails_the_first_create_and_its_fix_adopts(service: Service) -> None:
-    with pytest.raises(DeploymentFailed, match=r'^"a" was not deleted\. find must return Found\(mark=.*returned str\.'):
+    with pytest.raises(
+        DeploymentFailed, match=r'^"a" was not deleted\..* find must return Found\(mark=.*returned str\.'
+    ):
         service.declare(find=lambda _: service.marks.get("a")).create(name="a")
 
     seen: list[object] = []

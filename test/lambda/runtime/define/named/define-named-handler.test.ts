@@ -23,6 +23,8 @@ test.each<[string, unknown[]]>([
   ['deleteUnknown must be a function or "delete"', [{ ...NAMED, deleteUnknown: true }]],
   ['Remove update and read.', [{ ...NAMED, update() {}, read() {} }]],
   ['Remove recreateIfMissing.', [{ ...NAMED, recreateIfMissing: true }]],
+  ['Remove deleteUnknown. With hasMark: false', [{ ...NAMED, hasMark: false, deleteUnknown: 'delete' }]],
+  ['hasMark must be a boolean, but got string.', [{ ...NAMED, hasMark: 'false' }]],
   ['replaceOn must list the properties that name the thing.', [METHODS]],
   ['replaceOn must list', [defineResource({ resourceType: 'Custom::Bare', properties }), METHODS]],
   ['replaceOn must be a list of property names', [{ ...METHODS, replaceOn: 'name' }]],

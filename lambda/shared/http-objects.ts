@@ -1,4 +1,4 @@
-/** Removes credentials from a thrown value. An HTTP client's response and error both carry the request. */
+/** Removes credentials from a thrown or logged value. An HTTP client's response and error both carry the request. */
 import { isRecord, toRecord } from './values';
 
 /** The status and the body of a response, under the names that axios, got, Octokit and others give them. */

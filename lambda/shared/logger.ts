@@ -22,14 +22,9 @@ export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
     return typeof shown === 'string' ? secrets.mask(shown) : shown;
   };
 
-  const replacer = (value: unknown, name: string, original: unknown): unknown => {
-    const masked = mask(value, name);
-    if (name !== 'error' || typeof masked !== 'object') return masked;
-
-    // What a method throws may be an HTTP client's response, instead of an `Error`.
-    const json = stringifyAny(original, (member, key, raw) => mask(omitRequests(member, key, raw), key));
-    return JSON.parse(json);
-  };
+  // The line itself has no name. It is no request, even if its fields are `method` and `headers`.
+  const replacer = (value: unknown, name: string, original: unknown): unknown =>
+    mask(name === '' ? value : omitRequests(value, name, original), name);
 
   const at =
     (level: string) =>

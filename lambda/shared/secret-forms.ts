@@ -8,14 +8,54 @@ const MIN_SECRET_LENGTH = 4;
 /** `scheme://user:password@`. Drivers accept URLs that `new URL` rejects, such as those with several hosts. */
 const URL_PASSWORD = /^[\w+.:-]+:[/][/][^:/]*:(.+)@/s;
 
+/** `password=…` in a DSN of libpq, ODBC or JDBC, with or without quotes. */
+const DSN_PASSWORD = /(?:^|[\s;?&])(?:password|pwd) *= *(?:'((?:\\.|[^'\\])+)'|([^\s;&]+))/i;
+
+const SECRET_NAME = /pass|pwd|secret|token|key|credential/i;
+
+/** A string of this length is unlikely to be in a line by chance. */
+const MIN_UNIQUE_LENGTH = 16;
+
+interface Part {
+  readonly value: string;
+  /** That of the member which has the value. The whole secret and a password in it have none. */
+  readonly name?: string;
+}
+
 /** Lists the values in a secret that an error may quote on their own, such as the password in its JSON. */
-export function listSecretParts(secret: unknown, seen = new Set<unknown>()): readonly string[] {
-  if (typeof secret === 'number' || typeof secret === 'bigint') return [String(secret)];
+export function listSecretParts(secret: unknown): readonly string[] {
+  return listParts(secret, undefined, new Set()).map(({ value }) => value);
+}
+
+/**
+ * Lists the forms to mask in the lines of other loggers. Masking a member such as a port or "postgres" would change
+ * their metrics.
+ */
+export function listCredentialForms(secret: unknown): readonly string[] {
+  const values = listParts(secret, undefined, new Set())
+    .filter(isCredential)
+    .flatMap(({ value }) => [value, ...listLongLines(value)]);
+  // A logger of JSON escapes what `inspect` or an error has escaped already.
+  return listMaskedForms(values).flatMap((form) => [form, escapeAsJson(form)]);
+}
+
+function isCredential({ value, name }: Part): boolean {
+  if (name === undefined || value.length >= MIN_UNIQUE_LENGTH) return true;
+  return SECRET_NAME.test(name) && !['true', 'false', 'null'].includes(value);
+}
+
+/** `inspect` splits a private key into its lines. Those of JSON are not secret as such. */
+function listLongLines(value: string): readonly string[] {
+  if (parseJson(value) !== undefined) return [];
+  return value.split(/[\r\n]+/).filter((line) => line.trim().length >= MIN_UNIQUE_LENGTH);
+}
+
+function listParts(secret: unknown, name: string | undefined, seen: Set<unknown>): readonly Part[] {
+  if (typeof secret === 'number' || typeof secret === 'bigint') return [{ value: String(secret), name }];
   if (typeof secret === 'string') {
-    const [, password] = URL_PASSWORD.exec(secret) ?? [];
-    const passwords = password === undefined ? [] : [password, decodePercent(password)];
+    const passwords = listPasswords(secret).map((value) => ({ value }));
     const members = /^\s*[[{]/.test(secret) ? parseJson(secret) : undefined;
-    return [secret, ...passwords, ...listSecretParts(members, seen)];
+    return [{ value: secret, name }, ...passwords, ...listParts(members, name, seen)];
   }
 
   if (typeof secret !== 'object' || secret === null || seen.has(secret)) return [];
@@ -23,11 +63,20 @@ export function listSecretParts(secret: unknown, seen = new Set<unknown>()): rea
 
   if (ArrayBuffer.isView(secret)) {
     const bytes = Buffer.from(secret.buffer, secret.byteOffset, secret.byteLength);
-    return [...listSecretParts(bytes.toString(), seen), bytes.toString('base64'), bytes.toString('hex')];
+    const encoded = [bytes.toString('base64'), bytes.toString('hex')].map((value) => ({ value, name }));
+    return [...listParts(bytes.toString(), name, seen), ...encoded];
   }
-  if (secret instanceof URL) return listSecretParts(secret.href, seen);
-  const members = secret instanceof Map || secret instanceof Set ? [...secret.values()] : Object.values(secret);
-  return members.flatMap((member) => listSecretParts(member, seen));
+  if (secret instanceof URL) return listParts(secret.href, name, seen);
+  if (Array.isArray(secret) || secret instanceof Set) return [...secret].flatMap((one) => listParts(one, name, seen));
+  const members = secret instanceof Map ? [...secret] : Object.entries(secret);
+  return members.flatMap(([key, member]) => listParts(member, String(key), seen));
+}
+
+function listPasswords(address: string): readonly string[] {
+  const [, inUrl] = URL_PASSWORD.exec(address) ?? [];
+  const [, quoted, bare] = DSN_PASSWORD.exec(address) ?? [];
+  const written = [inUrl, quoted, bare].filter((password) => password !== undefined);
+  return written.flatMap((password) => [password, decodePercent(password), password.replace(/\\(.)/g, '$1')]);
 }
 
 /** Lists each value as it is, and as URLs, forms, SQL, JSON, `inspect` and failure reasons write it. */

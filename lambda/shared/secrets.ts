@@ -32,8 +32,16 @@ const MAX_REGISTERED_FORMS = 8_000;
 export class RegisteredSecrets {
   readonly #forms = new Set<string>();
 
+  /** @param onAdd receives each secret, too */
+  constructor(private readonly onAdd?: (secret: unknown) => void) {}
+
   add(secret: unknown): void {
-    for (const form of listMaskedForms(listSecretParts(secret))) {
+    this.addForms(listMaskedForms(listSecretParts(secret)));
+    this.onAdd?.(secret);
+  }
+
+  addForms(forms: readonly string[]): void {
+    for (const form of forms) {
       // This moves a known form to the end, so the least recently registered one is dropped first.
       this.#forms.delete(form);
       this.#forms.add(form);

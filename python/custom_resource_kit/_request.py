@@ -127,7 +127,7 @@ class Request(Generic[P]):
         return physical_resource_id
 
     def mask(self, secret: T) -> T:
-        """Hides a secret in failure reasons and in the tracebacks that this module logs, and returns it."""
+        """Hides a secret in failure reasons and in the log, and returns it."""
         register_secret(secret)
         return secret
 

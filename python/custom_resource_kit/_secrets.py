@@ -1,35 +1,47 @@
-"""Masks secrets in failure reasons and tracebacks."""
+"""Masks secrets in failure reasons and in the log."""
 
 from __future__ import annotations
 
 import contextlib
+import dataclasses
+import inspect
 import json
+import os
 import re
 from collections.abc import Iterator, Mapping
+from typing import Any
 from urllib.parse import quote, quote_plus, unquote
 
+from ._fields import is_model
+from ._masked_output import mask_output, replace_form
+
 _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable.
+_MIN_UNIQUE_LENGTH = 16  # A string of this length is unlikely to be in a line by chance.
 _MAX_FORMS = 8000  # A handler may generate a secret in every request, and masking takes longer with each.
 _URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
+_DSN_PASSWORD = re.compile(r"(?:^|[\s;?&])(?:password|pwd) *= *(?:'((?:\\.|[^'\\])+)'|([^\s;&]+))", re.IGNORECASE)
+_SECRET_NAME = re.compile(r"pass|pwd|secret|token|key|credential", re.IGNORECASE)
 _BIND_PARAMETER = re.compile(r"(?<![:\w\\]):(\w+)(?!:)|\\(?=:)")
 # It ends before the line with the caret, whose line break a repr has escaped, or else before the next one.
 _EXCERPT = re.compile(r"(LINE \d+: )(.*?)(?=$|LINE \d+: |(?<!\\)\\+n +\^)", re.MULTILINE)
 _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n", "\r": r"\r"})
 
 # They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
-_forms: dict[str, None] = {}
+# The value is whether the form is a credential, which is also masked in the lines of other loggers.
+_forms: dict[str, bool] = {}
 
 
 def register_secret(secret: object) -> None:
-    for part in _list_parts(secret):
-        encoded = part.encode(errors="replace")
-        in_urls = (quote(encoded), quote(encoded, safe=""), quote_plus(encoded))
-        in_code = [form for literal in _list_sql_forms(part) for form in _list_printed_forms(literal)]
-        for form in (part, part.strip(), *in_urls, *in_code) if len(part.strip()) >= _MIN_SECRET_LENGTH else ():
-            _forms.pop(form, None)
-            _forms[form] = None
+    for part, name in _list_parts(secret, None, ()):
+        is_credential = _is_credential(part, name)
+        for form in _list_forms(part):
+            _forms[form] = _forms.pop(form, False) or is_credential
     for form in list(_forms)[:-_MAX_FORMS]:
         del _forms[form]
+
+    # Outside Lambda, the process may belong to a test runner.
+    if _forms and os.environ.get("AWS_LAMBDA_RUNTIME_API"):
+        mask_output(_mask_credentials)
 
 
 def mask_secrets(text: str) -> str:
@@ -41,14 +53,44 @@ def mask_secrets(text: str) -> str:
     return text
 
 
+def _mask_credentials(text: str) -> str:
+    text = _EXCERPT.sub(_mask_excerpt, text)
+
+    # Another thread may register a secret meanwhile.
+    found = [form for form, is_credential in _forms.copy().items() if is_credential and form in text]
+    for form in sorted(found, key=len, reverse=True):
+        text = replace_form(text, form)
+    return text
+
+
+def _is_credential(part: str, name: str | None) -> bool:
+    """Masking a member such as a port or "postgres" would change the metrics of other loggers."""
+    if name is None or len(part) >= _MIN_UNIQUE_LENGTH:
+        return True
+    return bool(_SECRET_NAME.search(name)) and part not in ("true", "false", "null")
+
+
 def _mask_excerpt(match: re.Match[str]) -> str:
     """libpq shortens the statement around a syntax error, so it may show only the start or the end of a secret."""
     label, excerpt = match.groups()
     if "..." not in excerpt:
         return match[0]
 
-    has_secret = any(form[:_MIN_SECRET_LENGTH] in excerpt or form[-_MIN_SECRET_LENGTH:] in excerpt for form in _forms)
+    ends = [end for form in _forms.copy() for end in (form[:_MIN_SECRET_LENGTH], form[-_MIN_SECRET_LENGTH:])]
+    has_secret = any(end in excerpt for end in ends)
     return f"{label}***" if has_secret else match[0]
+
+
+def _list_forms(part: str) -> list[str]:
+    if len(part.strip()) < _MIN_SECRET_LENGTH:
+        return []
+
+    encoded = part.encode(errors="replace")
+    in_urls = (quote(encoded), quote(encoded, safe=""), quote_plus(encoded))
+    in_code = {form for literal in _list_sql_forms(part) for form in _list_printed_forms(literal)}
+    # A logger of JSON escapes what `repr` or an error has escaped already.
+    in_json = {json.dumps(form, ensure_ascii=is_ascii)[1:-1] for form in in_code for is_ascii in (True, False)}
+    return [part, part.strip(), *in_urls, *in_code, *in_json]
 
 
 def _list_sql_forms(value: str) -> set[str]:
@@ -76,19 +118,52 @@ def _list_printed_forms(value: str) -> Iterator[str]:
     yield from (repr(value + '"')[1:-2], repr(encoded + b'"')[2:-2])
 
 
-def _list_parts(secret: object) -> Iterator[str]:
-    """Lists the values in a secret that an error may quote on their own, such as the password in its JSON."""
-    if isinstance(secret, bytes):
-        secret = secret.decode(errors="replace")
-    if isinstance(secret, str):
-        yield secret
-        if url := _URL_PASSWORD.match(secret):
-            yield from (url[1], unquote(url[1]))
-        if secret.lstrip().startswith(("{", "[")):
+def _list_parts(secret: object, name: str | None, parents: tuple[int, ...]) -> Iterator[tuple[str, str | None]]:
+    """Lists the values in a secret that an error may quote on their own, such as the password in its JSON.
+
+    Each comes with the name of its member. The whole secret and a password in it have none.
+    """
+    if secret is None or isinstance(secret, bool) or id(secret) in parents:
+        return
+    parents = (*parents, id(secret))
+
+    if _is_wrapped(secret):
+        yield from _list_parts(secret.get_secret_value(), None, parents)  # type: ignore[attr-defined]
+    elif (members := _read_members(secret)) is not None:
+        for key, member in members.items():
+            yield from _list_parts(member, str(key), parents)
+    elif isinstance(secret, (list, tuple, set)):
+        for member in secret:
+            yield from _list_parts(member, name, parents)
+    else:
+        value = secret.decode(errors="replace") if isinstance(secret, bytes) else secret
+        text = value if isinstance(value, str) else str(value)
+        yield text, name
+        yield from ((password, None) for password in _list_passwords(text))
+        if text.lstrip().startswith(("{", "[")):
             with contextlib.suppress(ValueError):
-                yield from _list_parts(json.loads(secret))
-    elif isinstance(secret, (Mapping, list, tuple, set)):
-        for member in secret.values() if isinstance(secret, Mapping) else secret:
-            yield from _list_parts(member)
-    elif secret is not None and not isinstance(secret, bool):
-        yield str(secret)
+                yield from _list_parts(json.loads(text), name, parents)
+
+
+def _is_wrapped(secret: object) -> bool:
+    """Whether it is like pydantic's SecretStr, whose string is only asterisks. A client of boto3 takes arguments."""
+    method = getattr(type(secret), "get_secret_value", None)
+    return callable(method) and len(inspect.signature(method).parameters) == 1
+
+
+def _read_members(secret: Any) -> Mapping[Any, object] | None:
+    kind = type(secret)
+    if is_model(kind):
+        return dict(secret)
+    if dataclasses.is_dataclass(kind):
+        return {field.name: getattr(secret, field.name, None) for field in dataclasses.fields(kind)}
+    # SQLAlchemy's URL is a named tuple, whose string has no password.
+    if isinstance(secret, tuple) and hasattr(secret, "_fields"):
+        return dict(zip(secret._fields, secret, strict=True))
+    return secret if isinstance(secret, Mapping) else None
+
+
+def _list_passwords(address: str) -> Iterator[str]:
+    for match in (_URL_PASSWORD.match(address), _DSN_PASSWORD.search(address)):
+        for password in filter(None, match.groups() if match else ()):
+            yield from (password, unquote(password), re.sub(r"\\(.)", r"\1", password))

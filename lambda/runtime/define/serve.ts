@@ -3,6 +3,7 @@
  * network.
  */
 import { INSPECT } from '../../shared/inspect';
+import { maskInOutput } from '../../shared/masked-output';
 import { checkNodeVersion } from '../../shared/node-version';
 import { put } from '../../shared/protocol/put';
 import { RegisteredSecrets } from '../../shared/secrets';
@@ -32,7 +33,7 @@ export function serve(lookUp: RuntimeDependencies['findDefinition']): LambdaHand
     endProcess,
     responseCache: new ResponseCache(),
     lastUpdates: new LastUpdates(),
-    registeredSecrets: new RegisteredSecrets(),
+    registeredSecrets: new RegisteredSecrets(maskInOutput),
     isInTest,
     isLocal: isInTest || isInLocalHost,
     now: Date.now,

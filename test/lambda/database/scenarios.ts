@@ -192,6 +192,12 @@ export function describeWrapper({ tls: [query, mode], prepare }: Language): void
     expect(output).not.toContain('hunter2');
   });
 
+  test('in Lambda, a URL that is printed has no password', async () => {
+    const [url] = JSON.parse(await invoke({ AWS_LAMBDA_RUNTIME_API: 'unused' }));
+
+    expect(url).toMatch(/^postgresql:\/\/a%20b:\*{3}@127/);
+  });
+
   test("the handler's error keeps its type and its message, but not the password", async () => {
     const output = await invoke({}, 'throw');
 

@@ -48,6 +48,18 @@ test('a field with the name of a secret output is masked, even before the output
   expect(JSON.parse(lines[0] ?? '')).toMatchObject({ user: { name: 'bob', password: '***' } });
 });
 
+test('a response in any field shows only its status and its body, and fields beside headers stay', () => {
+  const { lines, log } = aLog();
+  const config = { method: 'GET', headers: { authorization: 'k3y' } };
+
+  log.info('called', { result: { status: 200, headers: { 'set-cookie': 'k3y' }, data: 'hook-7', config } });
+  log.info('calling', { ...config, orderId: 77 });
+
+  const [called, calling] = lines.map((line) => JSON.parse(line));
+  expect(called.result).toEqual({ status: 200, data: 'hook-7' });
+  expect(calling).toMatchObject({ method: 'GET', headers: '[omitted]', orderId: 77 });
+});
+
 test('a value that JSON cannot represent never fails a request', () => {
   const { lines, log } = aLog();
   const circular: Record<string, unknown> = {};

@@ -74,6 +74,19 @@ for (const { name, hasBody, send } of CLIENTS) {
       if (thrown in RESPONSES) assert.match(reason, hasBody ? /:403,.*no such scope/ : /:403,/);
     });
   }
+
+  void test(`${name}: a logged response shows neither the request nor headers`, async () => {
+    const { response } = await send().then(assert.fail, (caught) => caught);
+
+    const { shown } = await fail(async ({ log }) => {
+      log.info('In a field', { response });
+      log.info('As the fields', response);
+      throw new Error('The service denied it.');
+    });
+
+    assert.match(shown, /In a field.*403/);
+    assert.doesNotMatch(shown, new RegExp(TOKEN));
+  });
 }
 
 void test('a masked password is not in the statement that Knex quotes', async (context) => {

@@ -6,6 +6,7 @@ from typing import Annotated, Any, Literal
 
 import pytest
 from custom_resource_kit import Handler, ReadResult, Request, Result
+from custom_resource_kit._secrets import mask_secrets, register_secret
 from custom_resource_kit.testing import DeploymentFailed, LocalResource
 from support import CONTEXT, an_event
 
@@ -352,3 +353,14 @@ def test_stating_a_value_that_read_returns_in_any_form_fails_and_another_replace
 
     resource.update(**{name: other})
     assert deleted == [original]
+
+
+def test_mask_finds_the_secrets_in_a_model() -> None:
+    class Login(pydantic.BaseModel):
+        text: pydantic.SecretStr
+        data: pydantic.SecretBytes
+        dsn: pydantic.PostgresDsn
+
+    register_secret(Login(text="oak-1", data=b"oak-2", dsn="postgres://bob:oak%403@db/shop"))
+
+    assert mask_secrets("oak-1 oak-2 oak@3") == "*** *** ***"

@@ -5,12 +5,13 @@ import random
 import string
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
 from urllib.parse import quote, quote_plus
 
 import pytest
 from custom_resource_kit import Handler, Request
-from custom_resource_kit._secrets import mask_secrets, register_secret
+from custom_resource_kit._secrets import _mask_credentials, mask_secrets, register_secret
 from custom_resource_kit.testing import DeploymentFailed, LocalResource
 from pymysql.converters import escape_string
 
@@ -126,3 +127,49 @@ def test_the_error_of_a_future_is_masked(caplog: pytest.LogCaptureFixture) -> No
 
     assert "invalid literal" in caplog.text
     assert MARK not in caplog.text
+
+
+@dataclass
+class Login:
+    password: str = field(repr=False)
+    parent: object = None
+
+
+class Address(NamedTuple):
+    engine: str
+    password: str
+
+
+@pytest.mark.parametrize(
+    ("secret", "line", "shown"),
+    [
+        ("elm-1", "a elm-1", "a ***"),
+        ("mysql://bob:elm%402@db/shop", "bob elm@2 shop", "bob *** shop"),
+        (r"host=db password='elm \'3' user=bob", "bob elm '3", "bob ***"),
+        ({"db": Login("elm-4")}, "elm-4", "***"),
+        (Address("mariadb", "elm-5"), "mariadb elm-5", "mariadb ***"),
+        ({"github": "walnut-ferry-7310"}, "walnut-ferry-7310", "***"),
+        ({"engine": "aurora", "port": 5439, "useKey": "false"}, "aurora 5439 false", "aurora 5439 false"),
+        (4711, '{"pin": 4711, "at": 1747110, "ms": 0.4711}', '{"pin": "***", "at": 1747110, "ms": 0.4711}'),
+        ('{"user": "bob"}', '{"login": {"user": "bob"}}', '{"login": "***"}'),
+    ],
+)
+def test_other_loggers_lose_only_credentials(
+    secret: object, line: str, shown: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("custom_resource_kit._secrets._forms", {})
+    register_secret(secret)
+
+    assert _mask_credentials(line) == shown
+
+
+def test_a_secret_may_contain_itself_and_a_client() -> None:
+    class Client:
+        def get_secret_value(self, **arguments: object) -> None:
+            raise AssertionError("The client was called.")
+
+    login = Login("elm-6")
+    login.parent = [login, Client()]
+    register_secret(login)
+
+    assert mask_secrets("elm-6") == "***"

@@ -6,6 +6,8 @@ import { LocalResource } from '../../../../../local';
 import { aContext, aCreate, aDelete, anUpdate } from '../../../../support/requests';
 import { aRuntime } from '../../../../support/runtime';
 
+const ResponseURL = 'https://responses.invalid/key';
+
 let waitedMs = 0;
 beforeEach(() => {
   const start = Date.now();
@@ -50,10 +52,7 @@ function aSlowResource({ thingMs = 0, markMs = 0, deletionMs = 0 }: Delays, over
     };
     const sleep = async (ms: number) => void (waitedMs += ms);
     const before = waitedMs;
-    await aRuntime({}, { ...(kind && { findDefinition: () => kind }), put, sleep }).handle(
-      { ...event, ResponseURL: 'https://responses.invalid/key' },
-      aContext(timeoutMs),
-    );
+    await aRuntime({}, { ...(kind && { findDefinition: () => kind }), put, sleep }).handle(event, aContext(timeoutMs));
     return {
       status: response.Status,
       reason: response.Reason,
@@ -67,11 +66,11 @@ function aSlowResource({ thingMs = 0, markMs = 0, deletionMs = 0 }: Delays, over
     methods,
     listNames: () => [...things.keys()].filter(lookUp),
     create: async (ResourceProperties: Properties, timeoutMs?: number) =>
-      send(aCreate({ ResourceProperties }), timeoutMs),
+      send(aCreate({ ResponseURL, ResourceProperties }), timeoutMs),
     update: async (ResourceProperties: Properties, OldResourceProperties: Properties = { name: 'a' }) =>
-      send(anUpdate({ PhysicalResourceId: 'a', ResourceProperties, OldResourceProperties })),
+      send(anUpdate({ ResponseURL, PhysicalResourceId: 'a', ResourceProperties, OldResourceProperties })),
     delete: async (PhysicalResourceId = 'a') =>
-      send(aDelete({ PhysicalResourceId, ResourceProperties: { name: 'a' } })),
+      send(aDelete({ ResponseURL, PhysicalResourceId, ResourceProperties: { name: 'a' } })),
   };
 }
 

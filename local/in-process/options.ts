@@ -70,7 +70,7 @@ export interface LocalResourceOptions extends Partial<Variants> {
   /**
    * Lambda's timeout for each invocation, in seconds. It must be greater than 0 and at most 1,800.
    *
-   * Use a fraction to test timeouts quickly.
+   * Use a fraction to test timeouts quickly. With more than 6, a named handler waits for a slow service.
    *
    * @default 4 - less than the default test timeout of 5 seconds in Jest and Vitest
    */

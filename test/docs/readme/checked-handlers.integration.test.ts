@@ -78,6 +78,21 @@ test('dns-record.handler.ts passes the check', async () => {
   expect(await check(handler, { examples, observe: find })).toEqual([]);
 });
 
+test('broker-topic.handler.ts passes the check', async () => {
+  const handler = loadHandler(readSample('write/replacement-and-ownership.md', 'broker-topic.handler.ts'), {
+    './broker-api': {
+      findTopic: find,
+      createTopic: async (name: string) => things.put(name, {}),
+      setRetention: async (name: string, days: number) => things.put(name, { days }),
+      deleteTopic: remove,
+    },
+  });
+  const orders = { name: 'orders', days: 7 };
+  const examples = [orders, { ...orders, days: 30 }, { ...orders, name: 'refunds' }];
+
+  expect(await check(handler, { examples, observe: find })).toEqual([]);
+});
+
 test('oauth-client.handler.ts passes the check', async () => {
   const handler = loadHandler(readSample('write/assigned-ids.md', 'oauth-client.handler.ts'), {
     './oauth-client.contract': loadModule(readSample('write/secrets.md', 'oauth-client.contract.ts')),

@@ -19,6 +19,7 @@ const CHECKED_BY = {
   'python-handlers.md: # topic.py': 'runtimes/python/guide-check.test.ts',
   'python-handlers.md: # oauth_client.py': 'runtimes/python/guide-check.test.ts',
   'replacement-and-ownership.md: // dns-record.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
+  'replacement-and-ownership.md: // broker-topic.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
   'assigned-ids.md: // oauth-client.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
   'secrets.md: // ping.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
   'secrets.md: // broker-user.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',

@@ -1,4 +1,5 @@
 /** The README's contract, handler, stack and check run as printed, and its report is the real one. */
+import { execSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { transformSync } from 'esbuild';
@@ -35,6 +36,10 @@ function findBlock(words: string, page = 'README.md'): string {
   return block.code;
 }
 
+function runInProject(command: string): string {
+  return execSync(command, { cwd: project.folder, encoding: 'utf8' });
+}
+
 function writeCompiled(name: string, code: string): void {
   project.write(name, transformSync(code, { loader: 'ts', format: 'cjs' }).code);
 }
@@ -63,8 +68,14 @@ test('the stack creates its tenant, shows the output, rolls an update back, and 
     ...variables.flatMap(([name, value]) => ['--env', `${name}=${value}`]),
   ];
 
+  // It does not end with a line break.
+  project.write('.gitignore', 'node_modules');
+  runInProject(`git init --quiet && ${findBlock('.gitignore').split('\n')[0]}`);
+
   const { stdout } = await runCli(['deploy', ...options]);
 
+  const ignored = runInProject('git ls-files --others --ignored --exclude-standard --directory "local.json*"');
+  expect(ignored).toBe('local.json\nlocal.json.code/\n');
   expect(stdout).toContain(findBlock('Outputs:'));
   expect(stdout).not.toContain('warning');
   const owner = { S: expect.stringMatching(/:stack\/AppStack\//) };
@@ -79,6 +90,12 @@ test('the stack creates its tenant, shows the output, rolls an update back, and 
   await runCli(['destroy', ...options]);
 
   expect(dynamoDb.items.size).toBe(0);
+});
+
+test.each(['getting-started.md', 'getting-started-python.md'])('%s ignores the state in the same way', (page) => {
+  const [command] = findBlock('.gitignore').split('\n');
+
+  expect(findBlock('.gitignore', `docs/start/${page}`).split('\n')).toContain(command);
 });
 
 test('the handler passes the check, without a warning', async () => {

@@ -28,6 +28,7 @@ import {
   UNKNOWN,
   type PlaceholderId,
 } from '../../src/wire';
+import { listSecretProperties } from '../../src/wire/property-types';
 import { appendPackagingFix } from '../shared/packaging-fixes';
 import type { PendingWork } from '../shared/protocol/poll';
 import type { ReceivedRequest } from '../shared/protocol/request';
@@ -215,6 +216,7 @@ export function buildFailureResponse(record: InvocationRecord, cause: Cause, beg
 
   const secrets = new Secrets();
   secrets.addUrl(ResponseURL);
+  secrets.register(listSecretProperties(request));
   return buildFailedResponse({
     request,
     physicalId: currentId || (newId ?? (hasCreatedNothing ? NOTHING_CREATED : UNKNOWN)),

@@ -13,7 +13,7 @@ import {
 } from '../../src/wire';
 import { computeDefaultId, FINGERPRINT_LENGTH } from '../../src/wire/default-id';
 import { canonicalJson } from '../../src/wire/hash';
-import { stripReservedProperties } from '../../src/wire/property-types';
+import { listSecretProperties, stripReservedProperties } from '../../src/wire/property-types';
 import { hasRoutineIdChanges } from '../../src/wire/routine-ids';
 import { suggestFields, RELAYED_RESULT_FIELDS } from '../shared/member-names';
 import { flatten } from '../shared/protocol/flatten';
@@ -50,6 +50,7 @@ export function buildRelayedResponse(record: InvocationRecord): Response {
   } catch (error) {
     const secrets = new Secrets();
     secrets.addUrl(request.ResponseURL);
+    secrets.register(listSecretProperties(request));
 
     const { physicalId, orphanedId } = findRemains(request, result);
     const cause = formatError(error);

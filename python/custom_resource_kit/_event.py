@@ -6,11 +6,11 @@ import json
 import re
 import time
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from typing import Any, Literal
 
-from ._wire import hash_parts, parse_placeholder_id, restore_properties
+from ._wire import hash_parts, list_secret_properties, parse_placeholder_id, restore_properties
 
 RequestType = Literal["Create", "Update", "Delete"]
 
@@ -42,6 +42,7 @@ class Event:
     """Empty in a Create."""
     properties: dict[str, object]
     old_properties: dict[str, object]
+    secret_properties: list[object] = field(repr=False)
     output_names: tuple[str, ...]
     """The outputs that the stack declares."""
     idempotency_token: str
@@ -79,6 +80,7 @@ def parse_event(event: Mapping[str, Any]) -> Event:
             physical_id="" if event["RequestType"] == "Create" else event["PhysicalResourceId"],
             properties=restore_properties(sent),
             old_properties=restore_properties(event.get("OldResourceProperties") or {}),
+            secret_properties=list_secret_properties(event),
             output_names=tuple(filter(None, str(sent.get("OutputNames", "")).split(","))),
             idempotency_token=token[:_TOKEN_LENGTH],
             sent_at=sent_at,

@@ -11,6 +11,7 @@ from ._event import parse_event
 from ._fields import list_field_names
 from ._operation import Operation
 from ._request import ReadResult, Request, Result
+from ._secrets import register_secret
 
 P = TypeVar("P")
 R = TypeVar("R", bound=Result | None)
@@ -32,6 +33,7 @@ class BaseHandler:
 
     def __call__(self, event: Mapping[str, Any], context: Any) -> dict[str, Any]:
         request = parse_event(event)
+        register_secret(request.secret_properties)
         if request.poll:
             return Operation(Context(self._definition, request, context)).run()
         # Lambda may deliver an event twice: https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html

@@ -8,7 +8,8 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
 
 NOTHING_CREATED = "cdk-custom-resource-kit::nothing-made"
 """The placeholder ID of a failed Create that created nothing."""
@@ -22,6 +23,7 @@ MAX_RESPONSE_BYTES = 4096
 
 _RESERVED_PROPERTIES = ("ServiceToken", "ServiceTimeout", "PropertyTypes", "OutputNames")
 _NUMBER = re.compile(r"[+-]?[0-9]+(\.[0-9]+)?([eE][+-]?[0-9]+)?")
+_SECRET_MARK = re.compile(r"secret(?: ([0-9]+) ([0-9]+))?")
 _MAX_EXACT_FLOAT = 2**53
 _SHORT_MARK = re.compile(r"[0-9a-f]{32}")
 _SHORT_MARK_LENGTH = 32
@@ -31,11 +33,34 @@ _BINDING_LENGTH = 8
 
 def restore_properties(sent: Mapping[str, object]) -> dict[str, object]:
     """Returns a request's properties with the types that they have in the stack. CloudFormation sends only strings."""
+    own = {name: value for name, value in sent.items() if name not in _RESERVED_PROPERTIES}
+    return _restore_members(own, _parse_types(sent))
+
+
+def list_secret_properties(request: Mapping[str, Any]) -> list[object]:
+    """Lists the secrets in the new and old properties of a request."""
+    both = [request.get(name) or {} for name in ("ResourceProperties", "OldResourceProperties")]
+    return [secret for sent in both for secret in _list_secrets(sent, _parse_types(sent))]
+
+
+def _parse_types(sent: Mapping[str, object]) -> object:
     try:
-        types = json.loads(str(sent.get("PropertyTypes")))
+        return json.loads(str(sent.get("PropertyTypes")))
     except ValueError:
-        types = {}
-    return _restore_members({name: value for name, value in sent.items() if name not in _RESERVED_PROPERTIES}, types)
+        return {}
+
+
+def _list_secrets(value: object, example: object) -> Iterator[object]:
+    if isinstance(example, str) and (mark := _SECRET_MARK.fullmatch(example)):
+        yield value
+        if mark[1] and isinstance(value, str):
+            yield value[int(mark[1]) : -int(mark[2]) or None]
+    elif isinstance(value, dict) and isinstance(example, dict):
+        for name, member in example.items():
+            yield from _list_secrets(value.get(name), member)
+    elif isinstance(value, list) and isinstance(example, list):
+        for element, one in zip(value, (one for one in example if one != "left out"), strict=False):
+            yield from _list_secrets(element, one)
 
 
 def _restore_members(members: Mapping[str, object], types: object) -> dict[str, object]:

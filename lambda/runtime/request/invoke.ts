@@ -19,6 +19,7 @@ import { PROCESS_ENDED, waitForMethods } from './end-process';
 import { send, type Sent } from './send';
 import { handleRequest } from './watchdog';
 import { CLOUDFORMATION_URL, SENDERS_FOREIGN, SENDERS_VARIABLE } from '../../../src/wire';
+import { listSecretProperties } from '../../../src/wire/property-types';
 import { createLogger } from '../../shared/logger';
 import { MISSING_AWAIT, RECEIVED } from '../../shared/phrases';
 import { computeTimetable, type Timetable } from '../../shared/protocol/deadline';
@@ -44,6 +45,7 @@ export async function invoke(event: unknown, lambdaContext: unknown, dependencie
 
   const secrets = new Secrets(dependencies.registeredSecrets);
   secrets.addUrl(url);
+  secrets.register(listSecretProperties(request));
   const { awsRequestId } = toRecord(lambdaContext);
   const log = createLogger({ write: dependencies.write, secrets, requestId: awsRequestId });
   log.info(RECEIVED, { RequestType, LogicalResourceId, RequestId });

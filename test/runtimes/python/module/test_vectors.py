@@ -88,6 +88,11 @@ def test_a_request_expires_at_the_same_time() -> None:
         assert parse_event(vector["event"]).expires_at * 1000 == vector["endsAt"]
 
 
+def test_the_same_properties_are_secret() -> None:
+    for request, secrets in VECTORS["secrets"]:
+        assert _wire.list_secret_properties(request) == secrets
+
+
 def test_the_same_errors_are_retried() -> None:
     for vector in VECTORS["errors"]:
         error = type("ClientError", (Exception,), {"response": {"Error": {"Code": vector["name"]}}})(vector["message"])

@@ -15,7 +15,7 @@ import {
   UNKNOWN,
 } from '../../../../src/wire';
 import { bindMark, shortenMark } from '../../../../src/wire/ownership-mark';
-import { encodePropertyTypes } from '../../../../src/wire/property-types';
+import { encodePropertyTypes, listSecretProperties } from '../../../../src/wire/property-types';
 import { RETURNED_IDS } from '../../../lambda/runtime/update/returned-ids';
 import { SEED } from '../../../support/fuzz';
 import { aCreate, anOldSignedUrl, aSignedUrl, LOGICAL_ID, SERVICE_TOKEN, STACK_ID } from '../../../support/requests';
@@ -37,6 +37,14 @@ const PROPERTIES = [
   { key: 'not a number', other: '1', PropertyTypes: encodePropertyTypes({ key: 1, other: true }) },
   { key: '1', PropertyTypes: 'not JSON' },
 ];
+
+const WITH_SECRETS = [
+  { key: 'walnut', other: 'bob', PropertyTypes: '{"key":"secret"}' },
+  { key: '😀 walnut', PropertyTypes: '{"key":"secret 2 0"}' },
+  { key: 'walnut😀', PropertyTypes: '{"key":"secret 0 1"}' },
+  { key: ['bob', { pins: ['walnut'] }], PropertyTypes: '{"key":["","left out",{"pins":"secret"}]}' },
+  { key: 'walnut', PropertyTypes: '{"key":"secretary"}' },
+].flatMap((sent) => [{ ResourceProperties: sent }, { ResourceProperties: {}, OldResourceProperties: sent }]);
 
 const MARKS = [STACK_ID, STACK_ID.replace('0f1e', '1111'), STACK_ID.replace('shop', 'blog'), '']
   .flatMap((stackId) => [LOGICAL_ID, 'User2', ''].map((logicalId) => `${stackId}/${logicalId}`))
@@ -107,6 +115,7 @@ async function main(): Promise<void> {
     marks: MARKS,
     creates,
     expiries,
+    secrets: WITH_SECRETS.map((request) => [request, listSecretProperties(request)]),
     returnedIds: RETURNED_IDS,
     ids: IDS.map((physicalId) => ({
       ...parsePhysicalId(physicalId),

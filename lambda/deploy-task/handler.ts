@@ -1,6 +1,6 @@
 /** What a `DeployTask` does for each request. It runs in the function of `AwsCall`. plan.ts decides about Updates. */
 import { keepOutputs } from './outputs';
-import { choosePhysicalId, computeRunId, planRun } from './plan';
+import { chooseIdAfterUpdate, choosePhysicalId, computeRunId, planRun } from './plan';
 import { parseEarlierTask, parseTask } from './properties';
 import { Run, type Running, type RunRequest } from './run';
 import type { SentTask } from '../../src/wire/deploy-task';
@@ -40,8 +40,9 @@ export function createDeployTaskHandler(clock: Clock): LambdaHandler {
       if (before && physicalId !== computeRunId(owner, before)) await abandon(before, request);
 
       const run = new Run(task, request, clock);
-      const physicalResourceId = choosePhysicalId(owner, task);
-      const plan = planRun({ owner, physicalId, task, before });
+      const update = { owner, physicalId, task, before };
+      const physicalResourceId = chooseIdAfterUpdate(update);
+      const plan = planRun(update);
       const isRollback = plan === 'run-unless-rollback' && isRollbackPhase(await run.readStackPhase());
       if (plan !== 'skip' && !isRollback) return { physicalResourceId, ...(await run.start()) };
 

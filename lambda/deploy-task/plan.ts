@@ -7,10 +7,12 @@
  * | the Update                                                        | the job                                    |
  * |-------------------------------------------------------------------|--------------------------------------------|
  * | follows a success, and changes nothing or only switches to `once` | does not run                               |
+ * | follows a success, and only hides the secrets in its version      | does not run                               |
  * | has `runOnRollback`, and valid old properties                     | runs                                       |
  * | returns to the run in the physical ID: it undoes a failed Update  | does not run                               |
  * | changes the job                                                   | runs, unless the stack is rolling back     |
  */
+import { onlyHidesSecrets } from './earlier-formats/plain-secrets';
 import type { SentTask } from '../../src/wire/deploy-task';
 import { canonicalJson, sha256 } from '../../src/wire/hash';
 
@@ -19,6 +21,12 @@ import { canonicalJson, sha256 } from '../../src/wire/hash';
  * resource whose ID has changed (docs/operate/rollbacks.md).
  */
 const IN_PLACE_ID = 'DeployTask';
+
+/**
+ * The same, after the Update that has hidden the version's secrets. The older bundle would take the rollback of that
+ * Update for a change, and run the job. With a new ID, CloudFormation sends it only a Delete.
+ */
+const SECOND_IN_PLACE_ID = 'DeployTask-2';
 
 /** `Runs.EVERY_DEPLOYMENT` is sent as `change`, with this at the start of `rerunOn`. Deployed tasks have no other sign. */
 const TIME_OF_SYNTHESIS = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
@@ -32,16 +40,26 @@ export interface TaskUpdate {
   readonly before: SentTask | undefined;
 }
 
-export function planRun({ owner, physicalId, task, before }: TaskUpdate): 'skip' | 'run' | 'run-unless-rollback' {
+export function planRun(update: TaskUpdate): 'skip' | 'run' | 'run-unless-rollback' {
+  const { owner, physicalId, task, before } = update;
   const runId = computeRunId(owner, task);
   const isUnchanged =
     before !== undefined && listUnchangedTasks(before).some((unchanged) => runId === computeRunId(owner, unchanged));
 
-  // Without a rollback, the old properties may be those of an attempt that failed.
-  if (isUnchanged && physicalId === choosePhysicalId(owner, before)) return 'skip';
+  if (followsSuccess(update) && (isUnchanged || isHiding(update))) return 'skip';
   // Invalid properties have started no job, so their rollback has nothing to undo.
   if (task.runOnRollback && before !== undefined) return 'run';
   return physicalId === runId ? 'skip' : 'run-unless-rollback';
+}
+
+/** Without a rollback, the old properties may be those of an attempt that failed. */
+function followsSuccess({ owner, physicalId, before }: TaskUpdate): boolean {
+  return before !== undefined && physicalId === choosePhysicalId(owner, before, physicalId);
+}
+
+function isHiding({ owner, task, before }: TaskUpdate): boolean {
+  if (before === undefined || !onlyHidesSecrets(task.version, before.version)) return false;
+  return computeRunId(owner, task) === computeRunId(owner, { ...before, version: task.version });
 }
 
 /** Lists a task, and what it can look like after a mere switch to `once`. */
@@ -59,6 +77,12 @@ export function computeRunId(owner: string, { job, runs, version, rerunOn = [], 
   return `DeployTask-${sha256(canonicalJson([owner, runs, rerunOn, work])).slice(0, 20)}`;
 }
 
-export function choosePhysicalId(owner: string, task: SentTask): string {
-  return task.runOnRollback ? IN_PLACE_ID : computeRunId(owner, task);
+export function choosePhysicalId(owner: string, task: SentTask, currentId?: string): string {
+  if (!task.runOnRollback) return computeRunId(owner, task);
+  return currentId === SECOND_IN_PLACE_ID ? currentId : IN_PLACE_ID;
+}
+
+export function chooseIdAfterUpdate(update: TaskUpdate): string {
+  const { owner, physicalId, task } = update;
+  return task.runOnRollback && isHiding(update) ? SECOND_IN_PLACE_ID : choosePhysicalId(owner, task, physicalId);
 }

@@ -36,6 +36,10 @@ export interface SentTask extends SentHints {
   readonly outputTypes?: Readonly<Record<string, string>>;
 }
 
+/** These enclose what a `version` has in place of a secret attribute. Versions before 0.12.0 had the value itself. */
+export const SECRET_START = '<secret>';
+export const SECRET_END = '</secret>';
+
 /** Further facts about the job. They are not part of the run ID, and most tasks have none of them. */
 export interface SentHints {
   /** The ARNs of the functions that a state machine invokes, and that the same deployment may be updating. */

@@ -5,9 +5,11 @@ import { Construct } from 'constructs';
 import { serveRemainingResources, SINGLETON_LOGICAL_ID, takeOverRole } from './migration';
 import { ProviderHandler } from '../../packaging/provider-handler';
 import { setRequestSizeLimit } from '../../private/request-size';
+import { setMarkRule } from '../../private/secret-marks';
 import { getSharedProvider } from '../../provider/private/shared-provider';
 import { ResourceProvider } from '../../provider/resource-provider';
 import { SharedFunctionProps } from '../../provider/shared-functions';
+import { KEPT_OUTPUT_TYPE } from '../../wire/aws-call';
 import { AwsCallProps } from '../aws-call-props';
 
 /** Where `projen bundle` puts the handler's code: next to lib/ (published) and src/ (tests). */
@@ -44,6 +46,8 @@ export function getAwsCallProvider(scope: Construct, props: AwsCallProviderProps
   if (props.waits) provider._enablePolling({ totalTimeout: LONGEST_WAIT });
   // The limit does not depend on `waits`, so that one resource that starts to wait cannot put another over it.
   setRequestSizeLimit(provider, { isPolled: true });
+  // Without `onRead`, an Update can return secret outputs only by repeating the call.
+  setMarkRule(provider, ({ resourceType, properties }) => resourceType !== KEPT_OUTPUT_TYPE && !properties?.noEcho);
 
   if (isMigrated) takeOverRole(provider);
   if (serviceTokenLogicalId === SINGLETON_LOGICAL_ID) serveRemainingResources(provider);

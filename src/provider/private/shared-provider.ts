@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import { listDifferences } from './same-props';
 import { checkPattern, misuse, spellName } from '../../private/checks';
 import { acceptConfiguredRuntime } from '../../private/node-runtime';
+import { NEVER, setMarkRule } from '../../private/secret-marks';
 import { ResourceProvider } from '../resource-provider';
 import { ResourceProviderProps } from '../resource-provider-props';
 import { overrideOptions, getSharedFunctionOptions, markAsShared, SharedFunctionProps } from '../shared-functions';
@@ -76,6 +77,7 @@ export function getSharedProvider(
     const provider = ResourceProvider.getOrCreate(resource, id, configuration.props);
     if (configuration.first === resource) acceptConfiguredRuntime(provider.handlerFunction);
     markAsShared(provider);
+    setMarkRule(provider, NEVER);
     return provider;
   }
 

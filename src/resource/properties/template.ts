@@ -14,8 +14,16 @@ import {
 } from 'aws-cdk-lib';
 import { markOmittedElements } from './omitted-elements';
 import { hasUnresolved } from './transportable';
-import { isPlain } from '../../contract/values';
-import { OMITTED_TYPE, STRING_TYPE, encodeType, encodePropertyTypes, joinListTypes } from '../../wire/property-types';
+import { isPlain, toMembers } from '../../contract/values';
+import { findSecrets } from '../../private/secret-attributes';
+import {
+  OMITTED_TYPE,
+  STRING_TYPE,
+  encodeSecretType,
+  encodeType,
+  encodePropertyTypes,
+  joinListTypes,
+} from '../../wire/property-types';
 
 /** Represents null, which a template cannot contain. `PropertyTypes` marks this string as null. */
 const NULL = Token.asAny('null');
@@ -29,12 +37,18 @@ export function markAsBoolean(reference: Reference): IResolvable {
   return reference;
 }
 
+/** What the type of a token depends on. */
+interface Typing {
+  readonly context: IResolveContext;
+  readonly marksSecrets: boolean;
+}
+
 /** @param properties must already have passed `checkProperties` */
-export function toTemplateProperties(properties: object): Record<string, unknown> {
+export function toTemplateProperties(properties: object, marksSecrets = false): Record<string, unknown> {
   const members = encodeMemberNulls(properties);
   if (!hasUnresolved(members)) return { ...members, PropertyTypes: encodePropertyTypes(members) };
   const types = Lazy.uncachedString({
-    produce: (context) => encodePropertyTypes(members, (value) => inferTokenType(value, context)),
+    produce: (context) => encodePropertyTypes(members, (value) => inferTokenType(value, { context, marksSecrets })),
   });
   return { ...members, PropertyTypes: types };
 }
@@ -50,21 +64,38 @@ function encodeMemberNulls(value: object): Record<string, unknown> {
 }
 
 /** Returns the type of a token, an intrinsic function or a list that has one, or undefined for any other value. */
-function inferTokenType(value: unknown, context: IResolveContext): string | undefined {
-  if (Array.isArray(value)) return inferListType(value, context);
-  if (!Tokenization.isResolvable(value)) return inferIntrinsicType(value, context);
+function inferTokenType(value: unknown, typing: Typing): string | undefined {
+  const type = inferValueType(value, typing);
+  // A number must keep its type, and the members of a list or an object have their own marks.
+  const isSentAsIs = type === undefined ? typeof value !== 'number' && Token.isUnresolved(value) : type === STRING_TYPE;
+  const isSecret = typing.marksSecrets && isSentAsIs && findSecrets(value, typing.context.scope).length > 0;
+  return isSecret ? markSecret(value, typing.context) : type;
+}
+
+/** An error may quote the secret without the text around it. */
+function markSecret(value: unknown, context: IResolveContext): string {
+  const { 'Fn::Join': join } = toMembers(context.resolve(value));
+  const [, parts]: unknown[] = Array.isArray(join) ? join : [];
+  const ends: unknown[] = Array.isArray(parts) ? [parts[0], parts.at(-1)] : [];
+  const [prefix = '', suffix = ''] = ends.map((part) => (typeof part === 'string' ? part : ''));
+  return encodeSecretType(prefix, suffix);
+}
+
+function inferValueType(value: unknown, typing: Typing): string | undefined {
+  if (Array.isArray(value)) return inferListType(value, typing);
+  if (!Tokenization.isResolvable(value)) return inferIntrinsicType(value, typing);
   if (value === NULL) return 'null';
   if (booleanReferences.has(value)) return 'false';
   if (value.typeHint === ResolutionTypeHint.NUMBER) return '0';
-  return encodeType(value.resolve(context), (produced) => inferTokenType(produced, context));
+  return encodeType(value.resolve(typing.context), (produced) => inferTokenType(produced, typing));
 }
 
-function inferListType(list: readonly unknown[], context: IResolveContext): string | undefined {
+function inferListType(list: readonly unknown[], typing: Typing): string | undefined {
   // The element that encodes a list token cannot be resolved on its own.
   if (Token.isUnresolved(list) || !hasUnresolved(list)) return undefined;
 
-  const elements = list.map((value) => ({ value, type: encodeType(value, (part) => inferTokenType(part, context)) }));
-  return joinListTypes(markOmittedElements(elements, context));
+  const elements = list.map((value) => ({ value, type: encodeType(value, (part) => inferTokenType(part, typing)) }));
+  return joinListTypes(markOmittedElements(elements, typing.context));
 }
 
 /**
@@ -72,7 +103,7 @@ function inferListType(list: readonly unknown[], context: IResolveContext): stri
  *
  * `Fn::If` has two possible values. If their types differ, the template selects the type with the same condition.
  */
-function inferIntrinsicType(value: unknown, context: IResolveContext): string | undefined {
+function inferIntrinsicType(value: unknown, typing: Typing): string | undefined {
   const [[name = '', argument] = [], ...others] = isPlain(value) ? Object.entries(value) : [];
   if (others.length > 0 || !/^(?:Ref|Fn::.+)$/.test(name)) return undefined;
   if (name === 'Ref' && argument === 'AWS::NoValue') return OMITTED_TYPE;
@@ -80,7 +111,7 @@ function inferIntrinsicType(value: unknown, context: IResolveContext): string | 
 
   const [condition, ...branches] = argument;
   const [then = STRING_TYPE, otherwise = STRING_TYPE] = branches.map((branch) =>
-    encodeType(branch, (produced) => inferTokenType(produced, context)),
+    encodeType(branch, (produced) => inferTokenType(produced, typing)),
   );
   return then === otherwise ? then : Fn.conditionIf(condition, then, otherwise).toString();
 }

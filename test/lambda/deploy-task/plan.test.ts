@@ -1,5 +1,5 @@
 import { aContainer, aTask } from './support';
-import { choosePhysicalId, computeRunId, planRun } from '../../../lambda/deploy-task/plan';
+import { chooseIdAfterUpdate, choosePhysicalId, computeRunId, planRun } from '../../../lambda/deploy-task/plan';
 import type { SentTask } from '../../../src/wire/deploy-task';
 
 const owner = 'stack/Migrate';
@@ -70,4 +70,41 @@ test('the run ID stays the same in every version, because another one would run 
   const ids = [V1, { ...V1, ...ONCE }].map((task) => computeRunId(owner, task));
 
   expect(ids).toEqual(['DeployTask-189e76e11d05335888d7', 'DeployTask-f23723f517c7afccdc3d']);
+});
+
+describe('a version that hides its secrets', () => {
+  const HIDDEN = 'hash <secret>1 key</secret> bob <secret>2</secret>';
+  const anUpdate = (deployed: string, change: Partial<SentTask> = {}) => {
+    const before = { ...V1, runOnRollback: change.runOnRollback, version: deployed };
+    return { owner, physicalId: choosePhysicalId(owner, before), before, task: { ...V1, version: HIDDEN, ...change } };
+  };
+
+  test.each(['hash walnut bob ferry', 'hash a\n b bob '])('runs no job that has succeeded with %j', (deployed) => {
+    expect(planRun(anUpdate(deployed))).toBe('skip');
+  });
+
+  test.each<[string, string, Partial<SentTask>]>([
+    ['the code', 'other walnut bob ferry', {}],
+    ['another value', 'hash walnut eve ferry', {}],
+    ['the last value', 'hash walnut bob', { version: 'hash <secret>1</secret> eve' }],
+    ['a placeholder', HIDDEN.replace('key', 'old'), {}],
+    ['rerunOn', 'hash walnut bob ferry', { rerunOn: ['again'] }],
+  ])('runs the job if %s changes', (_, deployed, change) => {
+    expect(planRun(anUpdate(deployed, change))).toBe('run-unless-rollback');
+  });
+
+  test('runs the job if the deployed version has failed', () => {
+    expect(planRun({ ...anUpdate('hash walnut bob ferry'), physicalId: computeRunId(owner, V2) })).not.toBe('skip');
+  });
+
+  test('changes the physical ID of a task with runOnRollback once, and only if nothing else changes', () => {
+    const hiding = anUpdate('hash walnut bob ferry', ON_ROLLBACK);
+    const physicalId = chooseIdAfterUpdate(hiding);
+    const next = { owner, physicalId, before: hiding.task, task: { ...hiding.task, version: 'other' } };
+
+    expect(physicalId).not.toBe(hiding.physicalId);
+    expect(chooseIdAfterUpdate(next)).toBe(physicalId);
+    expect(planRun({ ...next, task: hiding.task })).toBe('skip');
+    expect(chooseIdAfterUpdate(anUpdate('other walnut bob ferry', ON_ROLLBACK))).toBe(hiding.physicalId);
+  });
 });

@@ -194,6 +194,10 @@ export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'py
       outputs: { SecretString: kit.OutputType.STRING },
       secretOutputs: ['SecretString'],
     }),
+  secretInJobInput: (stack) => {
+    const { value } = new Key(stack, 'Key', { provider: aProvider(stack) });
+    addTask(stack, kit.Job.lambdaFunction(aFunction(stack), { payload: { key: value } }));
+  },
   secretInTemplate: warnFromPython('secretInTemplate'),
   tokenIsLost: (stack) =>
     addCall(stack, { onUpdate: secret('updateSecret', { parameters: { SecretId: 'port--1.8881545897087626E289' } }) }),

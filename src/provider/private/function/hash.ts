@@ -8,24 +8,27 @@
  * | a layer of this app                                       | its content, not its ARN                    |
  * | a literal                                                 | its value                                   |
  * | a secret, or a value of another stack                     | its expression, because it cannot be copied |
+ * | a secret attribute, in a job                              | a placeholder, which follows the hash       |
  * | any other value that is only known at deployment          | its value, which follows the hash           |
  */
 import { createHash } from 'crypto';
-import { AssetStaging, CfnParameter, CfnResource, Fn, Lazy, Reference, Stack, Token } from 'aws-cdk-lib';
+import { AssetStaging, CfnResource, Fn, Lazy, Reference, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
+import { hideSecrets } from './secret-placeholder';
 import { toMembers } from '../../../contract/values';
 import { excludeLibraryCode } from '../../../packaging/shared/built-code';
 import { spellName } from '../../../private/checks';
 import { findRootStack } from '../../../private/dependencies';
+import { isNoEchoParameter } from '../../../private/secret-attributes';
 import { isIntrinsic } from '../../../private/secrets';
 import { findReferencedResources, resolveKeepingReferences } from '../../../private/template-graph';
 import { addWarning } from '../../../private/warnings';
 
 /** Options for `hashFunctionCode`. */
 export interface FunctionHashOptions {
-  /** Whether the function's environment variables count, too. */
-  readonly includeEnvironment?: boolean;
+  /** Whether it is a job's version: environment variables count, too, and secret attributes are hidden. */
+  readonly isJob?: boolean;
 }
 
 /** The end of an asset's object key or image tag, or an image's digest, in JSON. */
@@ -45,15 +48,15 @@ const TEMPLATE_LOCAL = /"Fn::(?:If|FindInMap|GetAtt|Sub)"|"Ref":"(?!AWS::)/;
  */
 export function hashFunctionCode(fn: lambda.IFunction, options: FunctionHashOptions = {}): string | undefined {
   const source = findCodeSource(fn);
-  return source === undefined ? undefined : hashLazily(fn, (digest) => digest.compute(source, options));
+  return source === undefined ? undefined : hashLazily(fn, options, (digest) => digest.compute(source));
 }
 
-/** Like `hashFunctionCode`, for the properties that define other code, such as a buildspec. */
+/** Like `hashFunctionCode`, for the properties that define the code of a job, such as a buildspec. */
 export function hashProperties(resource: CfnResource, names: readonly string[]): string {
-  return hashLazily(resource, (digest) => digest.computeForProperties(resource, names));
+  return hashLazily(resource, { isJob: true }, (digest) => digest.computeForProperties(resource, names));
 }
 
-function hashLazily(owner: IConstruct, compute: (digest: CodeDigest) => string): string {
+function hashLazily(owner: IConstruct, options: FunctionHashOptions, compute: (digest: CodeDigest) => string): string {
   let isResolving = false;
   return Lazy.uncachedString({
     produce({ scope }) {
@@ -62,7 +65,7 @@ function hashLazily(owner: IConstruct, compute: (digest: CodeDigest) => string):
 
       isResolving = true;
       try {
-        return compute(new CodeDigest(owner, Stack.of(scope)));
+        return compute(new CodeDigest(owner, Stack.of(scope), options));
       } finally {
         isResolving = false;
       }
@@ -105,15 +108,16 @@ class CodeDigest {
   constructor(
     private readonly fn: IConstruct,
     private readonly consumer: Stack,
+    private readonly options: FunctionHashOptions,
   ) {}
 
-  public compute(source: CfnResource | string, { includeEnvironment }: FunctionHashOptions): string {
+  public compute(source: CfnResource | string): string {
     if (typeof source !== 'string') this.warnOfSkippedBundling(source);
     const given = resolveKeepingReferences(source, this.fn, this.references);
     const resolved = typeof source === 'string' ? given : excludeLibraryCode(source, given);
     const { Code, Handler, ImageConfig, Layers, Environment } = toMembers(resolved);
     const code = typeof source === 'string' ? resolved : { Code: dropLocation(Code), Handler, ImageConfig, Layers };
-    const described = [this.describe(code, true), includeEnvironment ? this.describe(Environment, false) : undefined];
+    const described = [this.describe(code, true), this.options.isJob ? this.describe(Environment, false) : undefined];
     return this.finish(described);
   }
 
@@ -212,7 +216,7 @@ class CodeDigest {
     if (isSecret || isOutOfReach) return expression;
 
     const restored: unknown = JSON.parse(JSON.stringify(expression), (_, item) => this.findReference(item) ?? item);
-    this.deployTimeValues.push(Token.asString(restored));
+    this.deployTimeValues.push(Token.asString(this.options.isJob ? hideSecrets(restored, this.consumer) : restored));
     return null;
   }
 
@@ -261,8 +265,4 @@ function selectsBlock(branches: unknown): boolean {
   const isBlock = (branch: unknown): boolean =>
     typeof branch === 'object' && (!isIntrinsic(branch) || toMembers(branch).Ref === 'AWS::NoValue');
   return Array.isArray(branches) && branches.some(isBlock);
-}
-
-function isNoEchoParameter(construct: IConstruct): boolean {
-  return construct instanceof CfnParameter && construct.noEcho;
 }

@@ -11,7 +11,7 @@ import { aFolder, anApp, aStack, removeTemporaryFolders, theOne } from '../../su
 afterAll(removeTemporaryFolders);
 
 const HASH = /^[0-9a-f]{64}$/;
-const WITH_ENVIRONMENT = { includeEnvironment: true };
+const WITH_ENVIRONMENT = { isJob: true };
 
 function aFunction(stack: Stack, props: Partial<lambda.FunctionProps> = {}, id = 'Job'): lambda.Function {
   const code = lambda.Code.fromInline('def handler(event, context): pass');
@@ -167,7 +167,7 @@ test("a nested stack receives its parent's values", () => {
   expect(Object.keys(Template.fromStack(nested).toJSON().Parameters)).toHaveLength(2);
 });
 
-describe('includeEnvironment', () => {
+describe('isJob', () => {
   const hashWith = (environment: Record<string, string>): unknown =>
     hash((stack) => aFunction(stack, { environment }), WITH_ENVIRONMENT);
 

@@ -1,0 +1,52 @@
+/**
+ * Knows which references have a secret as their value.
+ *
+ * | the reference is to                                  | it is a secret if                                   |
+ * |------------------------------------------------------|-----------------------------------------------------|
+ * | an output of a contract or of an `AwsCall`           | `secretOutputs` lists it                            |
+ * | a string output of a handler, also in a Python app   | it has a name such as `password`                    |
+ * | an attribute of an AWS resource                      | it is the secret of an access key or an app client  |
+ * | a parameter                                          | it has `NoEcho`                                     |
+ *
+ * Any addition sends an Update to the deployed resources that use such a value.
+ */
+import { CfnParameter, CfnResource, Reference } from 'aws-cdk-lib';
+import { IConstruct } from 'constructs';
+import { findReferences, FoundReference } from './template-graph';
+
+const OF_AWS = ['AWS::Cognito::UserPoolClient.ClientSecret', 'AWS::IAM::AccessKey.SecretAccessKey'];
+
+/** A bare `secret` is often a name or an ARN, and a `token` is often published. */
+const SECRET_NAME = /(?:password|passphrase|clientsecret|secretaccesskey|secretkey|privatekey|apikey)$/i;
+
+/** The key under which a resource lists its secret outputs. Every copy of this package reads it. */
+const SECRET_OUTPUTS = Symbol.for('cdk-custom-resource-kit.secretOutputs');
+
+export function hasSecretName(output: string): boolean {
+  return SECRET_NAME.test(output.replace(/[_-]/g, ''));
+}
+
+export function addSecretOutputs(resource: CfnResource, names: readonly string[]): void {
+  Reflect.set(resource, SECRET_OUTPUTS, [...listSecretOutputs(resource), ...names]);
+}
+
+export function isSecretAttribute({ target, displayName }: Reference): boolean {
+  if (!CfnResource.isCfnResource(target)) return false;
+  return listSecretOutputs(target).includes(displayName) || OF_AWS.includes(`${target.cfnResourceType}.${displayName}`);
+}
+
+export function isNoEchoParameter(construct: IConstruct): boolean {
+  return construct instanceof CfnParameter && construct.noEcho;
+}
+
+/** Finds the secret attributes and `NoEcho` parameters in a value. */
+export function findSecrets(value: unknown, scope: IConstruct): FoundReference[] {
+  return findReferences(value, scope).filter(
+    ({ reference, element }) => isSecretAttribute(reference) || isNoEchoParameter(element),
+  );
+}
+
+function listSecretOutputs(resource: CfnResource): readonly unknown[] {
+  const names: unknown = Reflect.get(resource, SECRET_OUTPUTS);
+  return Array.isArray(names) ? names : [];
+}

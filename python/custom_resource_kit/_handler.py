@@ -33,7 +33,9 @@ class BaseHandler:
 
     def __call__(self, event: Mapping[str, Any], context: Any) -> dict[str, Any]:
         request = parse_event(event)
-        register_secret(request.secret_properties)
+        for secret in request.secret_properties:
+            register_secret(secret)
+
         if request.poll:
             return Operation(Context(self._definition, request, context)).run()
         # Lambda may deliver an event twice: https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html

@@ -45,7 +45,7 @@ export async function invoke(event: unknown, lambdaContext: unknown, dependencie
 
   const secrets = new Secrets(dependencies.registeredSecrets);
   secrets.addUrl(url);
-  secrets.register(listSecretProperties(request));
+  for (const secret of listSecretProperties(request)) secrets.register(secret);
   const { awsRequestId } = toRecord(lambdaContext);
   const log = createLogger({ write: dependencies.write, secrets, requestId: awsRequestId });
   log.info(RECEIVED, { RequestType, LogicalResourceId, RequestId });

@@ -17,15 +17,15 @@ import type { LambdaHandler } from '../types/requests';
 /** By default, a stack trace has 10 frames. Those of a call to S3 all belong to the AWS SDK. */
 const LOCAL_STACK_FRAMES = 30;
 
+/** It is taken as the module loads, because a test's fake timers would make a request hang. */
+const { setTimeout } = globalThis;
+
 export function serve(lookUp: RuntimeDependencies['findDefinition']): LambdaHandler {
   checkNodeVersion();
 
   const isInTest = process.env.AWS_LAMBDA_RUNTIME_API === undefined;
   const isInLocalHost = process.env.CUSTOM_RESOURCE_KIT_PROJECT !== undefined;
   if (isInLocalHost) Error.stackTraceLimit = Math.max(Error.stackTraceLimit, LOCAL_STACK_FRAMES);
-
-  // A test's fake timers replace the global one, and would make a request hang.
-  const { setTimeout } = process.getBuiltinModule('node:timers');
 
   const dependencies: RuntimeDependencies = {
     put,

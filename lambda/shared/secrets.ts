@@ -1,5 +1,6 @@
 /** Masks secrets in logs and failure reasons: signed URLs in any encoding, and values that are known to be secret. */
 import { SIGNED_URL } from './phrases';
+import { listSecretStrings } from './protocol/secret-outputs';
 import { listMaskedForms, listSecretParts } from './secret-forms';
 
 /** Matches only signed URLs and signed headers. The `=` may be JSON-escaped, or URL-encoded one or more times. */
@@ -31,6 +32,8 @@ const MAX_REGISTERED_FORMS = 8_000;
 /** Outlives an invocation, because a handler may fetch a secret once, and keep it in a variable of its module. */
 export class RegisteredSecrets {
   readonly #forms = new Set<string>();
+  /** The strings that make an output secret. */
+  #strings: readonly string[] = [];
 
   add(secret: unknown): void {
     for (const form of listMaskedForms(listSecretParts(secret))) {
@@ -39,6 +42,11 @@ export class RegisteredSecrets {
       this.#forms.add(form);
     }
     for (const form of this.list().slice(0, -MAX_REGISTERED_FORMS)) this.#forms.delete(form);
+    this.#strings = [...new Set([...this.#strings, ...listSecretStrings(secret)])].slice(-MAX_REGISTERED_FORMS);
+  }
+
+  listStrings(): readonly string[] {
+    return this.#strings;
   }
 
   list(): readonly string[] {
@@ -76,6 +84,11 @@ export class Secrets {
   /** Adds the names of secret outputs. The log masks fields with these names, even before the method returns them. */
   addNames(names: readonly string[]): void {
     for (const name of names) this.#names.add(name);
+  }
+
+  /** Lists the registered strings that make an output secret. */
+  listStrings(): readonly string[] {
+    return this.#registered.listStrings();
   }
 
   isSecretName(name: string): boolean {

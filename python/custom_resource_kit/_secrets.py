@@ -8,6 +8,8 @@ import re
 from collections.abc import Iterator, Mapping
 from urllib.parse import quote, quote_plus, unquote
 
+from ._secret_outputs import list_secret_strings
+
 _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable.
 _MAX_FORMS = 8000  # A handler may generate a secret in every request, and masking takes longer with each.
 _URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
@@ -18,6 +20,8 @@ _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n"
 
 # They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
 _forms: dict[str, None] = {}
+secret_strings: list[str] = []
+"""The strings that make an output secret."""
 
 
 def register_secret(secret: object) -> None:
@@ -30,6 +34,7 @@ def register_secret(secret: object) -> None:
             _forms[form] = None
     for form in list(_forms)[:-_MAX_FORMS]:
         del _forms[form]
+    secret_strings[:] = list(dict.fromkeys(secret_strings + list_secret_strings(secret)))[-_MAX_FORMS:]
 
 
 def mask_secrets(text: str) -> str:

@@ -25,6 +25,7 @@ import {
   buildSuccessResponse,
   type Response,
 } from '../shared/protocol/response';
+import { hasSecretOutput } from '../shared/protocol/secret-outputs';
 import { formatError, failWith } from '../shared/reason';
 import { Secrets } from '../shared/secrets';
 import { countJsonBytes, isRecord, isNonEmptyString, toRecord, describeType, UUID } from '../shared/values';
@@ -82,7 +83,9 @@ function buildCreateOrUpdateResponse(request: ReceivedRequest, result: unknown):
     const isNew = isClaimed && physicalId !== request.PhysicalResourceId && Existed !== true;
     return buildPendingResponse(request, { PhysicalResourceId: physicalId, Pending, Existed: !isNew });
   }
-  return buildSuccessResponse({ request, physicalId, noEcho, data: Data === undefined ? undefined : flatten(Data) });
+
+  const data = Data === undefined ? undefined : flatten(Data);
+  return buildSuccessResponse({ request, physicalId, noEcho: noEcho || hasSecretOutput(data), data });
 }
 
 /**

@@ -25,7 +25,7 @@ class Result:
     outputs: object = None
     """A dict, a dataclass or a pydantic model. The stack reads its members as attributes."""
     no_echo: bool = False
-    """Whether the outputs are secret."""
+    """Whether the outputs are secret. A name such as `password`, or a string that was passed to `mask`, implies it."""
     pending: object = None
     """Any JSON value except `None` means that the work continues. `poll` is then called with that value."""
 

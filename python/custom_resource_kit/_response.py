@@ -15,6 +15,8 @@ from ._failure import RequestError, ResultError, log
 from ._fields import list_field_names
 from ._properties import convert_to_json
 from ._request import Result
+from ._secret_outputs import has_secret_output
+from ._secrets import secret_strings
 from ._wire import MAX_RESPONSE_BYTES, count_json_bytes, stringify_scalar
 
 Response = dict[str, object]
@@ -63,7 +65,7 @@ def build_success(event: Event, physical_id: str, result: Result, *, is_new: boo
         if missing := [name for name in omitted if not _is_optional(result.outputs, name)]:
             got = f"only {', '.join(data)}" if data else "no outputs"
             log.warning("The stack declares the outputs %s, but the handler returned %s.", ", ".join(missing), got)
-        response |= {"NoEcho": result.no_echo, "Data": data}
+        response |= {"NoEcho": result.no_echo or has_secret_output(data, secret_strings), "Data": data}
         if (size := count_json_bytes({**response, **copied})) > MAX_RESPONSE_BYTES:
             sizes = ", ".join(f"{name} ({count_json_bytes(value)})" for name, value in data.items())
             raise ResultError(

@@ -2,7 +2,7 @@
 import type { ResolvedProperties, RequestContext } from './context';
 import { getReplaceOn } from './definition';
 import { describeSparedThing, type FailurePolicy } from './failure-policy';
-import { toData } from './outputs';
+import { hasUndeclaredSecret, toData } from './outputs';
 import { isPending, parseResult } from './parse-result';
 import {
   type PlaceholderId,
@@ -141,6 +141,7 @@ export class Outcome {
 
     this.#noEcho ||= noEcho;
     const data = toData(this.#context, outputs);
+    this.#noEcho ||= hasUndeclaredSecret(this.#context, data);
     this.#warnOfMissingOutputs(Object.keys(data ?? {}));
     if (noEcho && data) secrets.addValues(Object.values(data).flat());
 

@@ -2,6 +2,7 @@
 import type { RequestContext } from './context';
 import { describeOutputIssues, listUndeclaredOutputs } from '../../../src/contract/outputs';
 import { flatten, expectPlainOutputs, type Data } from '../../shared/protocol/flatten';
+import { hasSecretOutput } from '../../shared/protocol/secret-outputs';
 import { failWith, joinSentences } from '../../shared/reason';
 
 /**
@@ -34,4 +35,9 @@ export function toData({ definition: { contract }, secrets, log }: RequestContex
 
   for (const note of notes) log.info(note);
   return flatten(declared);
+}
+
+/** The outputs of a ready-made resource have AWS's names, so its user could not rename a harmless one. */
+export function hasUndeclaredSecret({ definition, secrets }: RequestContext, data: Data | undefined): boolean {
+  return !definition.isReadyMade && hasSecretOutput(data, secrets.listStrings());
 }

@@ -1,4 +1,4 @@
-"""Which missing outputs the log reports."""
+"""Which missing outputs the log reports, and which are secret."""
 
 from dataclasses import dataclass
 
@@ -54,3 +54,12 @@ def test_any_other_missing_output_causes_one(caplog: pytest.LogCaptureFixture, o
     respond(outputs, name)
 
     assert f"The stack declares the outputs {name}, but" in caplog.text
+
+
+def test_an_output_with_the_secret_of_a_masked_model_is_masked() -> None:
+    pydantic = pytest.importorskip("pydantic", exc_type=ImportError)
+    login = pydantic.create_model("Login", password=(pydantic.SecretStr, ...))(password="maple-canal")
+    handler = Handler()
+    handler.apply(lambda request: Result(outputs={"dsn": f"u:{request.mask(login).password.get_secret_value()}"}))
+
+    assert handler(an_event("Create", {}), CONTEXT)["NoEcho"] is True

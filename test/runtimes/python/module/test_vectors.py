@@ -7,13 +7,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from custom_resource_kit import Handler, Request, Result, _wire
+from custom_resource_kit import Handler, Request, Result, _secrets, _wire
 from custom_resource_kit._denied import _may_be_allowed_later
 from custom_resource_kit._event import parse_event
 from custom_resource_kit._failure import RequestError
 from custom_resource_kit._response import flatten
 from custom_resource_kit.testing import LocalResource
-from support import CONTEXT
+from support import CONTEXT, an_event
 
 VECTORS = json.loads(Path(os.environ["VECTORS"]).read_text(encoding="utf-8"))
 
@@ -106,3 +106,17 @@ def test_the_id_from_update_is_kept_or_taken_alike(vector: dict[str, Any]) -> No
     resource.update(**vector["change"])
 
     assert resource.physical_resource_id == (old_id if vector["action"] == "keep" else new_id)
+
+
+@pytest.mark.parametrize("row", VECTORS["secretOutputs"])
+def test_the_same_outputs_are_secret(row: dict[str, Any]) -> None:
+    # Other tests have masked other strings.
+    _secrets.secret_strings.clear()
+    handler = Handler()
+
+    @handler.apply
+    def apply(request: Request[Any]) -> Result:
+        request.mask(row.get("masked"))
+        return Result(outputs=row["outputs"])
+
+    assert handler(an_event("Create", {}), CONTEXT)["NoEcho"] is row["isSecret"]

@@ -17,6 +17,7 @@ import {
 import { bindMark, shortenMark } from '../../../../src/wire/ownership-mark';
 import { encodePropertyTypes } from '../../../../src/wire/property-types';
 import { RETURNED_IDS } from '../../../lambda/runtime/update/returned-ids';
+import { SECRET_OUTPUTS } from '../../../lambda/secret-outputs-table';
 import { SEED } from '../../../support/fuzz';
 import { aCreate, anOldSignedUrl, aSignedUrl, LOGICAL_ID, SERVICE_TOKEN, STACK_ID } from '../../../support/requests';
 import { aRuntime } from '../../../support/runtime';
@@ -108,6 +109,7 @@ async function main(): Promise<void> {
     creates,
     expiries,
     returnedIds: RETURNED_IDS,
+    secretOutputs: SECRET_OUTPUTS,
     ids: IDS.map((physicalId) => ({
       ...parsePhysicalId(physicalId),
       placeholder: parsePlaceholderId(physicalId, STACK_ID, LOGICAL_ID),

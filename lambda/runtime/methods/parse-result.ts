@@ -47,11 +47,6 @@ export function mayBeUnfinished(returned: unknown): boolean {
   return 'pending' in fields || 'Pending' in fields || fields.IsComplete === false || fields.Status === 'FAILED';
 }
 
-/** Whether a result, which may be invalid, tries to mask its outputs, in any spelling of `noEcho`. */
-export function mayBeSecret(returned: unknown): boolean {
-  return Object.entries(toRecord(returned)).some(([name, value]) => /^no_?echo$/i.test(name) && Boolean(value));
-}
-
 /**
  * Finds the ID in a method's result, even if the result is invalid, because a thing exists under that ID.
  *

@@ -7,7 +7,7 @@
  * |-----------------------------------------------------------|-------------------------------------------|
  * | the work may be unfinished                                | fails                                     |
  * | this execution environment has not seen the reverse fail  | fails, and may be a rollback all the same |
- * | it has, and `read` fulfills a contract without secrets    | succeeds with those, and warns            |
+ * | it has, and `read` fulfills a contract without secrets    | succeeds with those, masked, and warns    |
  * | it has                                                    | succeeds without outputs, and warns       |
  *
  * A crash as the method returns is forgiven in the same rollbacks. Its result is valid, so that response stays.
@@ -26,20 +26,12 @@ import { toRecord } from '../../shared/values';
 import type { RequestContext } from '../methods/context';
 import type { Work } from '../methods/create';
 import type { HandlerDefinition } from '../methods/definition';
-import { mayBeSecret, mayBeUnfinished } from '../methods/parse-result';
+import { mayBeUnfinished } from '../methods/parse-result';
 import { hasFailed, type UpdateNote } from '../process/last-updates';
 import { parsePhysicalId } from '../things/thing';
 
 /** A method has finished its work on the current thing, but its result is invalid. */
-export class RejectedResult extends Error {
-  /** @param isSecret whether the result has asked to mask its outputs */
-  constructor(
-    message: string,
-    readonly isSecret: boolean,
-  ) {
-    super(message);
-  }
-}
+export class RejectedResult extends Error {}
 
 /** @throws a `RejectedResult`, unless the work may be unfinished */
 export function respondToChange({ context, outcome }: Work, physicalId: string, returned: unknown): Response {
@@ -53,7 +45,7 @@ export function respondToChange({ context, outcome }: Work, physicalId: string, 
 
     const isOtherThing = physicalId !== PhysicalResourceId && !hasRoutineIdChanges(ResourceType);
     const notes = isOtherThing ? [`The old ID stays, so "${stripIdSuffix(physicalId)}" may be orphaned.`] : [];
-    throw new RejectedResult(joinSentences([formatError(error), ...notes]), mayBeSecret(returned));
+    throw new RejectedResult(joinSentences([formatError(error), ...notes]));
   }
 }
 
@@ -66,7 +58,7 @@ export async function failUnlessRollback(work: Work, note: UpdateNote, error: Re
     failWith(describeRejectedResult(request.LogicalResourceId, error, { losesOutputs }));
   }
 
-  const response = canRead ? await tryToReadOutputs(work, error) : undefined;
+  const response = canRead ? await tryToReadOutputs(work) : undefined;
   log.warn(response ? describeRollbackWithReadOutputs(error) : describeRollbackWithoutOutputs(error));
   return response ?? work.outcome.doneWithoutOutputs();
 }
@@ -104,15 +96,15 @@ function canReadOutputs({ contract, handlers, named }: HandlerDefinition): boole
  * A response replaces all outputs. Without them, each later deployment that reads one fails, until this resource gets
  * another Update.
  */
-async function tryToReadOutputs(work: Work, rejected: RejectedResult): Promise<Response | undefined> {
+async function tryToReadOutputs(work: Work): Promise<Response | undefined> {
   const { request, log } = work.context;
 
   try {
-    const found = await readInTime(work);
-    const { outputs } = toRecord(found);
+    const { outputs } = toRecord(await readInTime(work));
     if (outputs === undefined) return undefined;
 
-    return work.outcome.done(request.PhysicalResourceId, { outputs, noEcho: rejected.isSecret || mayBeSecret(found) });
+    // Only an earlier result of `create` or `update` may have shown that they are secret.
+    return work.outcome.done(request.PhysicalResourceId, { outputs, noEcho: true });
   } catch (error) {
     log.warn(`read failed, too: ${formatError(error)}`, { error });
     return undefined;

@@ -1,5 +1,6 @@
 import { readEvent } from './read-event';
 import { distributeParameters } from './stack-parameters';
+import { maskValues } from '../../cloudformation/stack/descriptions';
 import { createEvent, deleteEvent, updateEvent } from '../../in-process/raw-events';
 import { extendTimeouts } from '../../inspected-provider';
 import { InvocationResult } from '../../lambda/invocation';
@@ -144,11 +145,18 @@ export function createReport(
 ): InvocationReport {
   const body = puts.at(-1)?.body;
   return {
-    payload,
+    payload: maskOutputs(payload),
     functionError,
-    response: body === undefined ? undefined : tryParseJson(body),
+    response: body === undefined ? undefined : maskOutputs(tryParseJson(body)),
     refused: refused.map(({ status, why }) => `${status} ${why}`),
   };
+}
+
+/** Masks secret outputs in a response, or in a result that wraps one for the responder. */
+function maskOutputs(response: unknown): unknown {
+  if (!isRecord(response)) return response;
+  if ('answer' in response) return { ...response, answer: maskOutputs(response.answer) };
+  return response.NoEcho && isRecord(response.Data) ? { ...response, Data: maskValues(response.Data) } : response;
 }
 
 export function toExitCode({ payload, functionError, response, refused }: InvocationReport): ExitCode {

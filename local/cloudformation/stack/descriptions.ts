@@ -103,11 +103,14 @@ export function checkUpdate(stack: StackState, disableRollback: boolean): void {
 }
 
 function describeResource({ logicalId, type, physicalId, attributes, noEcho }: ResourceState): ResourceDescription {
-  const shown = noEcho ? Object.fromEntries(Object.keys(attributes).map((name) => [name, MASK])) : attributes;
-  return { logicalId, type, physicalId, attributes: shown };
+  return { logicalId, type, physicalId, attributes: noEcho ? maskValues(attributes) : attributes };
 }
 
-/** `NoEcho` does not apply to outputs, so CloudFormation shows them unmasked. */
+export function maskValues(attributes: object): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.keys(attributes).map((name) => [name, MASK]));
+}
+
+/** It is unknown whether CloudFormation applies `NoEcho` to them (docs/internals/open-assumptions.md). */
 function describeOutputs({ outputs }: StackState): Readonly<Record<string, string>> {
   return Object.fromEntries([...outputs].map(([name, { value }]) => [name, value]));
 }

@@ -1,6 +1,6 @@
 /** The edges of the rule. ../../../lifecycles/mistakes plays it in whole stacks. */
 import * as z from 'zod';
-import { defineResource } from '../../../../src/contract';
+import { defineResource, type AnyContract } from '../../../../src/contract';
 import { aRecordingHandler, fails, useRequests } from '../../../support/recording-handler';
 import { aContext } from '../../../support/requests';
 import { aHandler, aRuntime } from '../../../support/runtime';
@@ -43,7 +43,7 @@ describe('the rollback of a rejected result', () => {
   const CONTRACT = defineResource(DEFINITION);
 
   /** Sends an Update and its rollback, and returns the log. */
-  async function rollBack(contract: typeof CONTRACT | undefined, result: object, read: (request: any) => unknown) {
+  async function rollBack(contract: AnyContract | undefined, result: object, read: (request: any) => unknown) {
     const definition = { contract, handlers: aHandler({ update: () => result, read }) };
     const runtime = aRuntime({}, { findDefinition: () => definition });
     const PhysicalResourceId = 'db-1~~51ab33cd';
@@ -67,7 +67,6 @@ describe('the rollback of a rejected result', () => {
     expect(read.mock.calls).toMatchObject([[{ physicalResourceId: 'db-1', properties: { size: '1' } }]]);
     expect(update?.Reason).toMatch(/password: expected string, got nothing\. If this is a rollback/);
     expect(rollback?.Data).toEqual(OUTPUTS);
-    expect(rollback?.NoEcho).toBeFalsy();
   });
 
   test('does not call read if the contract has a secret, which read may only know as a filler', async () => {
@@ -101,16 +100,12 @@ describe('the rollback of a rejected result', () => {
     expect(requests.server.responses).toMatchObject([{ Status: 'FAILED' }, { Status: 'SUCCESS', Data: OUTPUTS }]);
   });
 
-  test.each([
-    ['read', CONTRACT, {}, { noEcho: true }],
-    ['the rejected result', CONTRACT, { noEcho: true }, {}],
-    ['a malformed result', CONTRACT, { noEcho: true, active: true }, {}],
-    ['a result in the form of aws-cdk-lib', CONTRACT, { NoEcho: true }, {}],
-    ['a misspelled result', CONTRACT, { no_echo: true }, {}],
-  ])('is masked if %s says so', async (_source, contract, result, found) => {
-    const log = await rollBack(contract, result, () => ({ outputs: OUTPUTS, ...found }));
+  test('is masked, because only the result of create may have shown that an output is secret', async () => {
+    const contract = defineResource({ ...DEFINITION, outputs: { login: 'string' } });
 
-    expect(requests.server.responses[1]).toMatchObject({ Data: OUTPUTS, NoEcho: true });
+    const log = await rollBack(contract, {}, () => ({ outputs: { login: 'hunter2' } }));
+
+    expect(requests.server.responses[1]).toMatchObject({ Data: { login: 'hunter2' }, NoEcho: true });
     expect(log).not.toContain('hunter2');
   });
 

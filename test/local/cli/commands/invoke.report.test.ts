@@ -47,3 +47,21 @@ test('the report has the last accepted PUT and every rejected one', async () => 
     await store.close();
   }
 });
+
+test('the report masks secret outputs, whether they were sent or returned', async () => {
+  const store = await ResponseStore.start();
+  try {
+    const secret = { Status: 'SUCCESS', NoEcho: true, Data: { password: 'hunter2' } };
+    const masked = { ...secret, Data: { password: '*****' } };
+    const plain = { ...secret, NoEcho: false };
+    const pending = store.open();
+    await fetch(pending.url, { method: 'PUT', body: Buffer.from(JSON.stringify(secret)) });
+
+    const reports = [secret, { answer: secret }, plain].map((payload) => createReport({ payload, logs: [] }, pending));
+
+    expect(reports.map(({ payload }) => payload)).toEqual([masked, { answer: masked }, plain]);
+    expect(reports[0]?.response).toEqual(masked);
+  } finally {
+    await store.close();
+  }
+});

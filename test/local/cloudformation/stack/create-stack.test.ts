@@ -325,7 +325,7 @@ describe('deletion policies in the rollback of a creation', () => {
 });
 
 describe('secrets', () => {
-  test('attributes of a NoEcho response are masked, but outputs are not', async () => {
+  test('attributes of a NoEcho response are masked, but the simulator assumes that outputs are not', async () => {
     const cloud = new ScriptedCloud(() => ({
       PhysicalResourceId: 'thing-1',
       NoEcho: true,

@@ -13,6 +13,8 @@ export interface Thing {
   readonly Fails?: 'Create' | 'Update' | '';
   /** An Update responds without attributes. */
   readonly OmitsData?: 'yes';
+  /** Responds with `NoEcho`. */
+  readonly NoEcho?: 'yes';
   /** How many seconds to wait before responding. */
   readonly Seconds?: string;
   /** Responds with a conditional PUT, and repeats it after each of these pauses in seconds, such as `0 10`. */
@@ -86,7 +88,7 @@ function readUrlSeconds(url) {
 exports.handler = async (event) => {
   const { requestPayload: request = event } = event;
   const { RequestType, RequestId, StackId, LogicalResourceId, PhysicalResourceId: old } = request;
-  const { Id = 'thing', KeepsId, Fails, OmitsData, Seconds = 0, Again, Throws, Value } = request.ResourceProperties;
+  const { Id = 'thing', KeepsId, Fails, OmitsData, NoEcho, Seconds = 0, Again, Throws, Value } = request.ResourceProperties;
   const isDelete = RequestType === 'Delete';
   const hasData = !isDelete && !(OmitsData && RequestType === 'Update');
   const from = request.OldResourceProperties?.Id;
@@ -101,6 +103,7 @@ exports.handler = async (event) => {
       Reason: JSON.stringify({ RequestId }),
       PhysicalResourceId: old === undefined ? Id : isDelete || KeepsId ? old : Id + ' after ' + old,
       RequestId, StackId, LogicalResourceId,
+      NoEcho: NoEcho && hasData,
       Data: hasData ? { Report: JSON.stringify({ Value, statuses, received, version: process.env.VERSION, urlSeconds }) } : undefined,
     });
     return (await fetch(request.ResponseURL, { method: 'PUT', headers, body: Buffer.from(body) })).status;

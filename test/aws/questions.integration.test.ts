@@ -1,21 +1,24 @@
-/** The question about a long `ServiceTimeout` must recognize what is simulated. */
+/** The questions about a long `ServiceTimeout` and `NoEcho` must recognize what is simulated. */
 import { ProbeStack } from './probe';
 import { QUESTIONS } from './questions';
 import { SimulatedAccount } from './simulated-account';
 
 const TIMEOUT_MS = 30_000;
 
-test(
-  'a rejected ServiceTimeout is an answer, and its stack can be deleted',
-  async () => {
+test.each([
+  ['longServiceTimeout', 'rejected'],
+  ['noEchoOutputs', 'shown'],
+])(
+  '%s is answered with %s, and its stack can be deleted',
+  async (asked, reading) => {
     const account = new SimulatedAccount({});
     const stack = new ProbeStack(account, 'run', 'id');
-    const question = QUESTIONS.find(({ id }) => id === 'longServiceTimeout');
+    const question = QUESTIONS.find(({ id }) => id === asked);
 
     const answer = await question?.ask(stack, '');
     await account.deleteStack(stack.name).finally(async () => account.close());
 
-    expect(answer).toMatchObject({ reading: 'rejected' });
+    expect(answer).toMatchObject({ reading });
   },
   TIMEOUT_MS,
 );

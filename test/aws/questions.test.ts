@@ -100,6 +100,17 @@ test.each([
   expect(await read('latestAlias', { deploy, firstFailure: async () => failure })).toBe(reading);
 });
 
+test.each([
+  ['{"Value":"no-real-secret"}', 'shown'],
+  ['*****', 'masked'],
+  ['', undefined],
+])('an Output of "%s" after NoEcho is read as %s', async (OutputValue, reading) => {
+  const Outputs = [{ OutputKey: 'Thing', OutputValue }];
+  const deploy = async () => ({ StackName: '', CreationTime: new Date(), StackStatus: undefined, Outputs });
+
+  expect(await read('noEchoOutputs', { deploy })).toBe(reading);
+});
+
 describe('a long ServiceTimeout', () => {
   const deploy = async () => ({ StackName: '', CreationTime: new Date(), StackStatus: undefined });
   const deployed = { deploy, hasCreated: async () => true };

@@ -132,6 +132,21 @@ export const QUESTIONS: readonly Question[] = [
     },
   },
   {
+    id: 'noEchoOutputs',
+    question: "Does NoEcho mask an attribute in the stack's Outputs?",
+    readings: { shown: 'no', masked: 'yes' },
+    // Synthesis keeps declared secrets out of them either way.
+    refutedBy: [],
+    local: 'shown',
+    ask: async (stack) => {
+      const { Outputs = [] } = await stack.deploy({ Thing: { NoEcho: 'yes', Value: 'no-real-secret' } });
+      const value = Outputs[0]?.OutputValue;
+      if (value === undefined) return { did: await stack.firstFailure() };
+      if (value.includes('no-real-secret')) return { did: 'showed the value', reading: 'shown' };
+      return { did: `showed "${value}"`, reading: /^\*+$/.test(value) ? 'masked' : undefined };
+    },
+  },
+  {
     id: 'policyWildcard',
     question: 'What does one "?" of a policy stand for in a key such as 𠮷?',
     readings: { character: 'a character', unit: 'a UTF-16 unit', byte: 'a byte of UTF-8' },

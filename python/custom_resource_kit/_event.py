@@ -31,7 +31,7 @@ class Poll:
 
 @dataclass(frozen=True, kw_only=True)
 class Event:
-    """A request without its `ResponseURL`, which is a secret that only the responder needs."""
+    """A request without its `ResponseURL`, which is a secret that the handler's functions must not get."""
 
     request_type: RequestType
     request_id: str

@@ -11,6 +11,7 @@ from ._event import parse_event
 from ._fields import list_field_names
 from ._operation import Operation
 from ._request import ReadResult, Request, Result
+from ._send import send_secret_outputs
 
 P = TypeVar("P")
 R = TypeVar("R", bound=Result | None)
@@ -33,7 +34,9 @@ class BaseHandler:
     def __call__(self, event: Mapping[str, Any], context: Any) -> dict[str, Any]:
         request = parse_event(event)
         if request.poll:
-            return Operation(Context(self._definition, request, context)).run()
+            response = Operation(Context(self._definition, request, context)).run()
+            is_sent = send_secret_outputs(response, event, request.expires_at, context)
+            return {"answered": True} if is_sent else response
         # Lambda may deliver an event twice: https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html
         key = (request.idempotency_token, request.request_type, request.physical_id)
         if key not in self._responses:

@@ -6,7 +6,7 @@
  * | returns or throws                | the runtime                              | operation.ts                  |
  * | misses the deadline              | the runtime, which also aborts `signal`  | watchdog.ts                   |
  * | crashes, or calls `process.exit` | the runtime, which then ends the process | ../process/crash.ts           |
- * | returns `{ pending }`            | the responder, after the last poll       | ../../shared/protocol/poll.ts |
+ * | returns `{ pending }`            | usually the responder, after the polls   | ../../shared/protocol/poll.ts |
  * | is killed (memory, timeout)      | the responder, from Lambda's record      | ../../responder/              |
  *
  * Every failure gets a FAILED response with its cause. ../methods/outcome.ts chooses the physical ID for the runtime's
@@ -77,7 +77,7 @@ export async function invoke(event: unknown, lambdaContext: unknown, dependencie
   });
 
   const { responseDueAt, invocationEndsAt } = timetable;
-  const sent = await send(response, { url, isPoll: request.poll !== undefined, responseDueAt, log }, dependencies);
+  const sent = await send(response, { url, poll: request.poll, responseDueAt, log }, dependencies);
 
   const pendingHosts = requests.end();
   // A method that has failed does not need to wait for the rest of its work.

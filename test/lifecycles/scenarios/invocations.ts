@@ -3,9 +3,11 @@ import { respond } from '../../../lambda/responder/respond';
 import { createLogger } from '../../../lambda/shared/logger';
 import type { PollEvent } from '../../../lambda/shared/protocol/poll';
 import type { Put } from '../../../lambda/shared/protocol/put';
+import { parseRequest } from '../../../lambda/shared/protocol/request';
 import { Secrets } from '../../../lambda/shared/secrets';
 import type { CustomResourceRequest } from '../../../local/cloudformation/protocol/request';
 import type { Process } from '../../docs/readme/in-process-stack';
+import { aFailure } from '../../support/records';
 import { aContext, aSignedUrl } from '../../support/requests';
 
 export const SERVICE_TIMEOUT_SECONDS = 300;
@@ -25,12 +27,14 @@ export function withResponder(invoke: Invoke): Process {
   return async (request) => {
     let response = '';
     const put: Put = async (_url, { body }) => {
-      response = body;
+      // CloudFormation acts on the first one.
+      response ||= body;
       return 200;
     };
     const events: Parameters<Invoke>[0][] = [request];
     for (const event of events) {
-      await respond(await invoke(event, put), aContext(), {
+      const record = await invoke(event, put);
+      await respond(isKilled(event) ? aFailure(event, 'Runtime.ExitError', 'signal: killed') : record, aContext(), {
         put,
         sleep: async () => {},
         now: Date.now,
@@ -41,6 +45,12 @@ export function withResponder(invoke: Invoke): Process {
     }
     return response;
   };
+}
+
+/** The second poll is the one that reports the outputs. */
+function isKilled(event: Parameters<Invoke>[0]): boolean {
+  if (event.RequestType !== 'Poll' || event.Poll.Attempt !== 2) return false;
+  return parseRequest(event).ResourceProperties.size === 'killed';
 }
 
 /** Instead of waiting, backdates the signature, which is how both the function and the responder tell the time. */

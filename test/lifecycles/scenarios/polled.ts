@@ -134,8 +134,45 @@ const WITHOUT_CHECKPOINT: Scenario = {
   relayed: 'same',
 };
 
+const WITH_PASSWORD = { polls: true, outputs: { password: 'string' } } as const;
+
+/** The function sends these responses itself, so after a kill the next poll sends a second one. */
+const SECRETS: readonly Scenario[] = [
+  ...[false, true].map(
+    (polls): Scenario => ({
+      name: `${polls ? 'a polled' : 'an'} output named password is masked`,
+      shape: { ...WITH_PASSWORD, polls },
+      steps: [{}, { size: '2' }],
+      statuses: ['ok', 'ok'],
+      users: ['#1 a/bob 2'],
+      outputs: { password: '2' },
+      noEcho: true,
+      reports: null,
+      relayed: 'same',
+    }),
+  ),
+  { name: 'another output is not masked', steps: [{}], statuses: ['ok'], users: [BOB], noEcho: false, relayed: 'same' },
+  ...[
+    { what: 'a Create', steps: [{ size: 'killed' }], users: ['#1 a/bob killed'] },
+    { what: 'an Update', steps: [{}, { size: 'killed' }], users: ['#1 a/bob killed'] },
+    { what: 'a rename', steps: [{}, { name: 'ann', size: 'killed' }], users: ['#2 a/ann killed'] },
+  ].flatMap(({ what, steps, users }) =>
+    [{}, { form: 'named' as const }].map(
+      (form): Scenario => ({
+        name: `${what} is killed after its last poll has sent a secret, and the failure of the next deletes nothing`,
+        shape: { ...WITH_PASSWORD, ...form },
+        steps,
+        statuses: steps.map(() => 'ok'),
+        users,
+        outputs: { password: 'killed' },
+      }),
+    ),
+  ),
+];
+
 export const POLLS_AND_LATE_FAILURES: readonly Scenario[] = [
   ...POLLED.map((row): Scenario => ({ relayed: 'same', ...row, shape: { polls: true } })),
+  ...SECRETS,
   ...AFTER_CREATE,
   ...ONLY_IN_TYPESCRIPT,
   WITHOUT_CHECKPOINT,

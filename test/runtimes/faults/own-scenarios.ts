@@ -254,6 +254,9 @@ const RETRIED = (
   ] satisfies Scenario[]
 ).map((scenario): Scenario => ({ ...scenario, name: `retried: ${scenario.name}`, hasOldResponse: true }));
 
+const PASSWORD = 'correct-horse-battery-staple';
+const POLLED_SECRET = { ...CREATED, data: { Password: PASSWORD }, noEcho: true, secret: PASSWORD } as const;
+
 /** Work that continues after the function has returned, and is polled. */
 const PENDING: Scenario[] = [
   { name: 'pending, then done', work: 'slow', request: create, expect: CREATED },
@@ -263,6 +266,14 @@ const PENDING: Scenario[] = [
     work: 'slow',
     request: remove,
     expect: { status: 'SUCCESS', physicalId: THING_ID },
+  },
+  { name: 'pending, then a secret', work: 'slow-secret', request: create, expect: POLLED_SECRET },
+  {
+    name: 'pending, then a secret that S3 stores without a reply',
+    work: 'slow-secret',
+    request: create,
+    replies: ['stored-without-reply', 200],
+    expect: POLLED_SECRET,
   },
   {
     name: 'pending, then throws',

@@ -27,12 +27,13 @@ testScenarios({
   name: 'python',
   start(shape, service, warnings) {
     const process = (processes += 1);
-    return withResponder(async (event) => {
+    return withResponder(async (event, put) => {
       interpreter.stdin.write(`${JSON.stringify({ process, shape, service, event })}\n`);
       const [line] = await once(replies, 'line');
       const reply = JSON.parse(line);
       Object.assign(service, reply.service);
       warnings.push(...reply.warnings);
+      for (const body of reply.sent) await put('', { body, timeoutMs: 0 });
       return aSuccess(event, reply.result);
     });
   },

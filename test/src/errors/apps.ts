@@ -193,6 +193,7 @@ export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'py
       onRead: secret('getSecretValue'),
       outputs: { SecretString: kit.OutputType.STRING },
       secretOutputs: ['SecretString'],
+      vpc: new cdk.aws_ec2.Vpc(stack, 'Vpc'),
     }),
   secretInTemplate: warnFromPython('secretInTemplate'),
   tokenIsLost: (stack) =>

@@ -76,6 +76,7 @@ WORKS: dict[str, Callable[[Request[Any]], Any]] = {
         physical_resource_id="thing-1", outputs={"Password": "correct-horse-battery-staple"}, no_echo=True
     ),
     "slow": lambda request: PENDING if request.pending is None else OK,
+    "slow-secret": lambda request: PENDING if request.pending is None else WORKS["secret"](request),
     "slow-throws": lambda request: PENDING if request.pending is None else throw(),
     "slow-exits": lambda request: PENDING if request.pending is None else os._exit(3),
 }

@@ -35,14 +35,22 @@ export class RegisteredSecrets {
   /** The strings that make an output secret. */
   #strings: readonly string[] = [];
 
+  /** @param onAdd receives each secret, too */
+  constructor(private readonly onAdd?: (secret: unknown) => void) {}
+
   add(secret: unknown): void {
-    for (const form of listMaskedForms(listSecretParts(secret))) {
+    this.addForms(listMaskedForms(listSecretParts(secret)));
+    this.#strings = [...new Set([...this.#strings, ...listSecretStrings(secret)])].slice(-MAX_REGISTERED_FORMS);
+    this.onAdd?.(secret);
+  }
+
+  addForms(forms: readonly string[]): void {
+    for (const form of forms) {
       // This moves a known form to the end, so the least recently registered one is dropped first.
       this.#forms.delete(form);
       this.#forms.add(form);
     }
     for (const form of this.list().slice(0, -MAX_REGISTERED_FORMS)) this.#forms.delete(form);
-    this.#strings = [...new Set([...this.#strings, ...listSecretStrings(secret)])].slice(-MAX_REGISTERED_FORMS);
   }
 
   listStrings(): readonly string[] {

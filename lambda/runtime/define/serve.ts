@@ -3,6 +3,7 @@
  * network.
  */
 import { INSPECT } from '../../shared/inspect';
+import { maskInOutput } from '../../shared/masked-output';
 import { checkNodeVersion } from '../../shared/node-version';
 import { put } from '../../shared/protocol/put';
 import { RegisteredSecrets } from '../../shared/secrets';
@@ -23,13 +24,16 @@ export function serve(lookUp: RuntimeDependencies['findDefinition']): LambdaHand
   const isInLocalHost = process.env.CUSTOM_RESOURCE_KIT_PROJECT !== undefined;
   if (isInLocalHost) Error.stackTraceLimit = Math.max(Error.stackTraceLimit, LOCAL_STACK_FRAMES);
 
+  // A test's fake timers replace the global one, and would make a request hang.
+  const { setTimeout } = process.getBuiltinModule('node:timers');
+
   const dependencies: RuntimeDependencies = {
     put,
     findDefinition: lookUp,
     endProcess,
     responseCache: new ResponseCache(),
     lastUpdates: new LastUpdates(),
-    registeredSecrets: new RegisteredSecrets(),
+    registeredSecrets: new RegisteredSecrets(maskInOutput),
     isInTest,
     isLocal: isInTest || isInLocalHost,
     now: Date.now,

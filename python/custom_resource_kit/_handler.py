@@ -12,6 +12,7 @@ from ._fields import list_field_names
 from ._operation import Operation
 from ._request import ReadResult, Request, Result
 from ._secrets import register_secret
+from ._send import send_secret_outputs
 
 P = TypeVar("P")
 R = TypeVar("R", bound=Result | None)
@@ -37,7 +38,9 @@ class BaseHandler:
             register_secret(secret)
 
         if request.poll:
-            return Operation(Context(self._definition, request, context)).run()
+            response = Operation(Context(self._definition, request, context)).run()
+            is_sent = send_secret_outputs(response, event, request.expires_at, context)
+            return {"answered": True} if is_sent else response
         # Lambda may deliver an event twice: https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html
         key = (request.idempotency_token, request.request_type, request.physical_id)
         if key not in self._responses:

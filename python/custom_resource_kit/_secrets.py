@@ -14,6 +14,7 @@ from urllib.parse import quote, quote_plus, unquote
 
 from ._fields import is_model
 from ._masked_output import mask_output, replace_form
+from ._secret_outputs import list_secret_strings
 
 _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable.
 _MIN_UNIQUE_LENGTH = 16  # A string of this length is unlikely to be in a line by chance.
@@ -29,6 +30,8 @@ _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n"
 # They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
 # The value is whether the form is a credential, which is also masked in the lines of other loggers.
 _forms: dict[str, bool] = {}
+secret_strings: list[str] = []
+"""The strings that make an output secret."""
 
 
 def register_secret(secret: object) -> None:
@@ -38,6 +41,7 @@ def register_secret(secret: object) -> None:
             _forms[form] = _forms.pop(form, False) or is_credential
     for form in list(_forms)[:-_MAX_FORMS]:
         del _forms[form]
+    secret_strings[:] = list(dict.fromkeys(secret_strings + list_secret_strings(secret)))[-_MAX_FORMS:]
 
     # Outside Lambda, the process may belong to a test runner.
     if _forms and os.environ.get("AWS_LAMBDA_RUNTIME_API"):

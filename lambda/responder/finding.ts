@@ -212,7 +212,8 @@ export function buildFailureResponse(record: InvocationRecord, cause: Cause, beg
   const work = begun ?? request.poll;
   const newId = hasAdopted(request, work) ? undefined : work?.PhysicalResourceId;
   const hasCreatedNothing = cause.nothingCreated || hasAdopted(request, work);
-  const isOrphaned = newId !== undefined && isReplacedBy(request, newId);
+  // CloudFormation sends no Delete for a failed replacement, or for a thing that the response to a Create omits.
+  const isOrphaned = work && (isReplacedBy(request, work.PhysicalResourceId) || (newId === undefined && !isRelayed));
 
   const secrets = new Secrets();
   secrets.addUrl(ResponseURL);
@@ -220,7 +221,9 @@ export function buildFailureResponse(record: InvocationRecord, cause: Cause, beg
   return buildFailedResponse({
     request,
     physicalId: currentId || (newId ?? (hasCreatedNothing ? NOTHING_CREATED : UNKNOWN)),
-    message: isOrphaned ? appendSentence(message, `"${stripIdSuffix(newId)}" may be orphaned.`) : message,
+    message: isOrphaned
+      ? appendSentence(message, `"${stripIdSuffix(work.PhysicalResourceId)}" may be orphaned.`)
+      : message,
     logLocation: describeLogLocation(record),
     secrets,
   });

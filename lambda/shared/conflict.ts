@@ -4,7 +4,7 @@
 export const CONFLICT_WORDS = [
   'already|exists|EEXIST|taken|in.?use(?!r)|for deletion',
   'conflict|duplicate|unique|concurrent(?!exec)|(?<!wait)condition|CREATE \\w+ failed|\\b(?:409|412)\\b',
-  'belongs? to|owned by|another owner|not (?:the |its )?own',
+  'belongs to(?! a different)|owned by|another owner|not (?:the |its )?own',
 ].join('|');
 
 /** This is a guess, so it may only prevent a deletion, or choose advice. */

@@ -7,18 +7,20 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 
 from ._changes import fold_spelling
 from ._denied import LAST_ATTEMPT_SECONDS, PROPAGATION_SECONDS
-from ._failure import RequestError, log, report_failure
+from ._failure import RequestError, log, read_scalar, report_failure
 from ._named_reasons import (
     describe_conflict,
     describe_hidden_thing,
+    describe_kept_thing,
     describe_overwritten_mark,
     describe_unmarked_thing,
     describe_unseen_mark,
+    describe_vanished_thing,
     describe_wrong_mark,
 )
 from ._named_target import Existing, InvalidFound, Target
@@ -29,7 +31,7 @@ from ._wire import hash_parts
 CONFLICT_WORDS = (
     r"already|exists|EEXIST|taken|in.?use(?!r)|for deletion|"
     r"conflict|duplicate|unique|concurrent(?!exec)|(?<!wait)condition|CREATE \w+ failed|\b(?:409|412)\b|"
-    r"belongs? to|owned by|another owner|not (?:the |its )?own"
+    r"belongs to(?! a different)|owned by|another owner|not (?:the |its )?own"
 )
 """Those of lambda/shared/conflict.ts. They are a guess, so they only prevent a deletion."""
 
@@ -38,20 +40,24 @@ _FIRST_PAUSE_SECONDS = 0.1
 _MAX_PAUSE_SECONDS = 5
 
 
+class VanishedThing(RequestError):
+    pass
+
+
 @dataclass(frozen=True)
 class _Lookup:
     """One call of `find`. It has neither a thing nor an error if the thing does not exist."""
 
     existing: Existing | None = None
     error: Exception | None = None
-    is_prompt: bool = True
-    """Whether it is the first of its wait."""
+    first: _Lookup | None = None
+    """The first lookup of its wait, unless that is this one."""
     is_overdue: bool = False
     """Whether the service has had the whole limit, in vain."""
 
     @property
     def is_own(self) -> bool:
-        return self.existing is not None and self.existing.is_own
+        return _is_own(self.existing)
 
 
 def apply_to_missing(target: Target) -> Result:
@@ -67,33 +73,48 @@ def apply_to_missing(target: Target) -> Result:
         return target.expect_result(returned)
     except RequestError:
         # The cleanup would miss a thing that `find` does not show yet.
-        _wait_for(target, _SHORT_WAIT_SECONDS, _is_own_or_failed)
+        _wait_for(target, _SHORT_WAIT_SECONDS, _is_own)
         raise
 
 
 def _explain_failure(target: Target, error: Exception) -> str | None:
     """Names a thing that will stay. If another delivery may have created it, this also withdraws the checkpoint."""
-    request, words = target.request, f"{type(error).__name__} {error} {error.__cause__!r}"
+    request, words = target.request, " ".join(_list_words(error, set()))
     is_conflict = re.search(CONFLICT_WORDS, words, re.IGNORECASE) is not None
     if is_conflict:
         request._checkpoints.clear()
 
-    last = _wait_for(target, 0 if is_conflict else _SHORT_WAIT_SECONDS, _is_own_or_failed)
-    is_late = last.is_own and not last.is_prompt and request.request_type == "Update"
-    if is_late:
+    last = _wait_for(target, 0 if is_conflict else _SHORT_WAIT_SECONDS, _is_own)
+    if last.is_own and last.first == _Lookup() and request.request_type == "Update":
         request._checkpoints.clear()
+        return describe_kept_thing(target.name)
 
     # After a conflict, a thing with another mark is that owner's.
     if last.existing and not last.is_own and (last.existing.kind == "none" or not is_conflict):
         return describe_unmarked_thing(target.name, last.existing.kind)
-    return describe_conflict(target.name, has_own_mark=last.is_own) if is_conflict or is_late else None
+    return describe_conflict(target.name, has_own_mark=last.is_own) if is_conflict else None
 
 
-def confirm(target: Target) -> RequestError | None:
+def _list_words(error: BaseException | None, seen: set[int]) -> Iterator[str]:
+    """A conflict may be the cause of an error, or one of a group. Some clients report it only by a status or a code."""
+    if error is None or id(error) in seen:
+        return
+    seen.add(id(error))
+
+    yield f"{type(error).__name__} {error}"
+    yield from (str(read_scalar(error, name)) for name in ("status", "status_code", "statusCode", "code"))
+    members = getattr(error, "exceptions", ())
+    for other in (error.__cause__ or error.__context__, *(members if isinstance(members, tuple) else ())):
+        yield from _list_words(other, seen)
+
+
+def confirm(target: Target, *, is_adopted: bool = False) -> RequestError | None:
     """Waits until `find` shows a new or adopted thing as the resource's, or warns. Returns the fault, if any."""
-    last = _wait_for(target, PROPAGATION_SECONDS, _is_own_or_failed)
+    last = _wait_for(target, PROPAGATION_SECONDS, _is_own)
     if last.is_own:
         return None
+    if is_adopted and last.existing is None and last.error is None:
+        return VanishedThing(describe_vanished_thing(target.name))
 
     describe = describe_unseen_mark if target.has_mark else describe_hidden_thing
     problem = describe(target.name) if last.error is None else describe(target.name, _describe_error(last.error))
@@ -122,13 +143,13 @@ def apply_in_place(target: Target, existing: Existing) -> Result:
     if not target.has_mark or result.pending is not None:
         return result
 
-    last = _wait_for(target, PROPAGATION_SECONDS, lambda one: one.existing is None or one.existing.kind != "none")
+    last = _wait_for(target, PROPAGATION_SECONDS, lambda now: now is None or now.kind != "none")
     if last.existing is None or last.is_own:
         return result
     log.warning("%s", describe_unseen_mark(target.name))
 
     # A mark that comes late may be another owner's. After a change of name, the old properties describe another thing.
-    is_lost = last.is_overdue if last.existing.kind == "none" else last.is_prompt
+    is_lost = last.is_overdue if last.existing.kind == "none" else last.first is None
     if not is_lost or target.changed or target.request.old_properties is None:
         return result
 
@@ -146,7 +167,7 @@ def _restore_mark(target: Target, overwritten: Existing) -> bool:
     except Exception as error:
         log.warning("apply has failed with the old properties: %s", _describe_error(error))
         return False
-    return _wait_for(target, _SHORT_WAIT_SECONDS, _is_own_or_failed).is_own
+    return _wait_for(target, _SHORT_WAIT_SECONDS, _is_own).is_own
 
 
 def _swap_properties(target: Target) -> Target:
@@ -159,25 +180,22 @@ def _swap_properties(target: Target) -> Target:
 
 def wait_for_deletion(target: Target, returned: object) -> Result:
     """Nothing polls the deletion of a failed replacement. The result is pending if the thing is still there."""
-
-    def is_gone(last: _Lookup) -> bool:
-        return not _is_own_or_failed(last)
-
     is_pending = isinstance(returned, Result) and returned.pending is not None
-    last = _wait_for(target, PROPAGATION_SECONDS if is_pending else _SHORT_WAIT_SECONDS, is_gone)
-    return Result() if is_gone(last) else Result(pending=True)
+    last = _wait_for(target, PROPAGATION_SECONDS if is_pending else _SHORT_WAIT_SECONDS, lambda now: not _is_own(now))
+    return Result(pending=True) if last.is_own or last.error else Result()
 
 
-def _wait_for(target: Target, limit: float, is_settled: Callable[[_Lookup], bool]) -> _Lookup:
+def _wait_for(target: Target, limit: float, is_settled: Callable[[Existing | None], bool]) -> _Lookup:
     """Repeats `find`, for at most a third of the time that is left beyond 5 seconds. A prompt service never waits."""
     request, started_at = target.request, time.time()
     left = request.deadline.timestamp() - started_at - LAST_ATTEMPT_SECONDS
     allowed = min(limit, left / 3) if request._may_wait else 0
 
     paused = 0.0
+    last = first = _look_up(target)
     while True:
-        last = replace(_look_up(target), is_prompt=paused == 0)
-        if is_settled(last):
+        # Any other error may pass.
+        if isinstance(last.error, InvalidFound) or (last.error is None and is_settled(last.existing)):
             return last
 
         # A test may have replaced `sleep`, or stopped the clock and with it the service.
@@ -189,6 +207,7 @@ def _wait_for(target: Target, limit: float, is_settled: Callable[[_Lookup], bool
         pause = min(paused + _FIRST_PAUSE_SECONDS, _MAX_PAUSE_SECONDS, allowed - waited)
         time.sleep(pause)
         paused += pause
+        last = replace(_look_up(target), first=first)
 
 
 def _look_up(target: Target) -> _Lookup:
@@ -198,8 +217,8 @@ def _look_up(target: Target) -> _Lookup:
         return _Lookup(error=error)
 
 
-def _is_own_or_failed(last: _Lookup) -> bool:
-    return last.is_own or last.error is not None
+def _is_own(existing: Existing | None) -> bool:
+    return existing is not None and existing.is_own
 
 
 def _describe_error(error: Exception) -> str:

@@ -102,7 +102,7 @@ def describe_wrong_mark(name: str, mark: str) -> str:
 
 def describe_overwritten_mark(name: str, mark: str | None) -> str:
     change = f'changed the mark of "{name}" to "{mark}"' if mark else f'removed the mark of "{name}"'
-    return f"apply has {change}, so the old properties were applied again. {_STORE_SAFELY}"
+    return f"apply has {change}, so the old properties were applied again. {_STORE_SAFELY} {IN_A_ROLLBACK}"
 
 
 def describe_hidden_thing(name: str, cause: str = "Match names in find as the service does.") -> str:
@@ -110,8 +110,12 @@ def describe_hidden_thing(name: str, cause: str = "Match names in find as the se
     return f'find does not return "{name}" after apply. {cause}'
 
 
+def describe_vanished_thing(name: str) -> str:
+    return f'"{name}" was adopted, and has vanished since. It may have been in deletion. Deploy again.'
+
+
 def describe_kept_thing(name: str) -> str:
-    """`apply` has succeeded, but `find` does not confirm that."""
+    """The request has failed, and nothing shows that it alone has created the thing."""
     return f'"{name}" was not deleted. If this request has created it, delete it before you deploy again.'
 
 

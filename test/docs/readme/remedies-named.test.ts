@@ -5,7 +5,7 @@ import { aRecord, DNS_HANDLER, DnsService, edit, findAdvisedMark, VALUE } from '
 import { InProcessStack, readPage, RETAIN } from './in-process-stack';
 
 const BLOCKS = parseCodeBlocks(readPage('write/replacement-and-ownership.md'));
-const findBlock = (language: string): string => BLOCKS.findLast((one) => one.language === language)?.code ?? '';
+const findBlock = (language: string): string => BLOCKS.filter((one) => one.language === language).at(-1)?.code ?? '';
 
 const WWW = { name: 'www' };
 const OTHER_VALUE = '192.0.2.2';

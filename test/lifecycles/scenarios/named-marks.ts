@@ -38,7 +38,8 @@ const OVERWRITTEN: readonly Scenario[] = [
     steps: [{}, { size: 'tagged' }, { size: '2' }, 'stack deleted'],
     statuses: ['ok', 'rolled back', 'ok', 'ok'],
     users: [],
-    reports: /apply has changed the mark of "bob" to "payments", so the old properties were applied again/,
+    reports:
+      /apply has changed the mark of "bob" to "payments", so the old properties were applied again.* skip the resource/,
   },
   {
     name: 'a polled update whose tag overwrites the mark only warns',
@@ -91,6 +92,13 @@ const CHANGED_DEFAULT: readonly Scenario[] = [
     reports: /The default of team(?:Name|_name) has changed, but the thing stays "ours\/bob"/,
   },
   {
+    name: "after a changed default, another owner's thing under the new name hides nothing",
+    shape: byDefault('blue'),
+    steps: [{}, { taken: 'bob' }, { shape: byDefault('ours'), size: '2' }, 'stack deleted'],
+    statuses: ['ok', 'ok', 'ok'],
+    users: ['#2 a/bob theirs'],
+  },
+  {
     name: 'after a changed default, a failed rename keeps the deployed thing',
     steps: [{}, NEW_DEFAULT, { name: 'ann', size: 'bad' }],
     statuses: ['ok', 'ok', 'rolled back'],
@@ -112,16 +120,35 @@ const CHANGED_DEFAULT: readonly Scenario[] = [
   },
 ];
 
-export const CONFIRMED_MARKS = alsoCold(
+/** It depends on the execution environment. */
+const STUCK_ROLLBACK: Scenario = {
+  name: 'a rollback whose tag overwrites the mark can be skipped, and the resource keeps control of its thing',
+  steps: [
+    {},
+    'deleted by hand',
+    { size: 'tagged' },
+    { size: '2' },
+    { markedAsAdvised: 'bob' },
+    { size: '2', siblingFails: true },
+    'rollback continued without the resource',
+    'stack deleted',
+  ],
+  statuses: ['ok', 'ok', 'rolled back', 'stuck', 'rolled back', 'ok'],
+  users: [],
+};
+
+const IN_ANY_ENVIRONMENT = alsoCold(
   withShape(NAMED, [
     ...OVERWRITTEN,
     ...withShape(byDefault('ours'), CHANGED_DEFAULT),
-    ...withShape({ ...byDefault('ours'), polls: true }, CHANGED_DEFAULT.slice(0, 1)).map((row) => ({
+    ...withShape({ ...byDefault('ours'), polls: true }, CHANGED_DEFAULT.slice(0, 2)).map((row) => ({
       ...row,
       name: `${row.name} (polled)`,
     })),
   ]),
 );
+
+export const CONFIRMED_MARKS = [...IN_ANY_ENVIRONMENT, ...withShape(NAMED, [STUCK_ROLLBACK])];
 
 const TAKEN = /"bob" already exists\. Nothing was changed/;
 

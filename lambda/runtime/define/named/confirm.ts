@@ -3,19 +3,24 @@ import { callApply, InvalidFound, listChangedNames, type Existing, type Target }
 import {
   describeConflict,
   describeHiddenThing,
+  describeKeptThing,
   describeOverwrittenMark,
   describeUnmarkedThing,
   describeUnseenMark,
+  describeVanishedThing,
   describeWrongMark,
 } from './reasons';
-import { SHORT_WAIT_MS, waitFor, type Lookup } from './wait';
+import { SHORT_WAIT_MS, waitFor } from './wait';
 import { sha256 } from '../../../../src/wire/hash';
 import { reportsConflict } from '../../../shared/conflict';
-import { PROPAGATION_MS } from '../../../shared/denied';
+import { PROPAGATION_MS, readStatus } from '../../../shared/denied';
 import { failWith, formatError } from '../../../shared/reason';
+import { toRecord } from '../../../shared/values';
 import { ThingKept } from '../../methods/create';
 import { isPending } from '../../methods/parse-result';
 import { foldSpelling } from '../../things/changes';
+
+export class VanishedThing extends ThingKept {}
 
 /** Calls `apply` for a thing that `find` has not found. If that fails, the error names a thing that will stay. */
 export async function applyToMissing(target: Target): Promise<unknown> {
@@ -28,7 +33,7 @@ export async function applyToMissing(target: Target): Promise<unknown> {
  * | after `apply` has failed                         | the thing                                         |
  * |--------------------------------------------------|---------------------------------------------------|
  * | its error reports a conflict                     | stays: another delivery may have created it       |
- * | in an Update, the mark shows only after a pause  | stays, for the same reason                        |
+ * | in an Update, it shows only after a pause        | stays, for the same reason                        |
  * | `find` shows no mark, or another                 | stays                                             |
  * | otherwise                                        | is deleted if it has the mark                     |
  *
@@ -36,17 +41,18 @@ export async function applyToMissing(target: Target): Promise<unknown> {
  */
 async function explainFailure(target: Target, error: unknown): Promise<unknown> {
   const { request, name } = target;
-  const isConflict = reportsConflict(formatError(error));
-  const { existing, isPrompt } = await waitFor(target, isConflict ? 0 : SHORT_WAIT_MS, isOwnOrFailed);
+  const isConflict = isConflictError(error);
+  const { existing, first } = await waitFor(target, isConflict ? 0 : SHORT_WAIT_MS, isShownAsOwn);
 
   const isOwn = existing?.isOwn === true;
   // After a conflict, a thing with another mark is that owner's.
   const mayBeNew = existing && !isOwn && (existing.kind === 'none' || !isConflict);
   const unmarked = mayBeNew ? describeUnmarkedThing(name, existing.kind) : undefined;
 
-  if (isConflict || (isOwn && !isPrompt && request.requestType === 'Update')) {
-    return new ThingKept(unmarked ?? describeConflict(name, isOwn), { cause: error });
-  }
+  if (isConflict) return new ThingKept(unmarked ?? describeConflict(name, isOwn), { cause: error });
+
+  const isLate = isOwn && !first.existing && !first.failure;
+  if (isLate && request.requestType === 'Update') return new ThingKept(describeKeptThing(name), { cause: error });
   return unmarked ? new Error(unmarked, { cause: error }) : error;
 }
 
@@ -56,6 +62,7 @@ async function explainFailure(target: Target, error: unknown): Promise<unknown> 
  * | `find` at last                                  | is a fault                                                     |
  * |-------------------------------------------------|----------------------------------------------------------------|
  * | returns an invalid result                       | always                                                         |
+ * | returns nothing for an adopted thing            | always: it was being deleted                                   |
  * | shows another mark                              | always                                                         |
  * | shows no mark                                   | after the whole 90 seconds                                     |
  * | returns nothing or throws, with marks           | never. The next deployment adopts an orphan                    |
@@ -65,10 +72,11 @@ async function explainFailure(target: Target, error: unknown): Promise<unknown> 
  *
  * @returns the fault, if any
  */
-export async function confirm(target: Target): Promise<Error | undefined> {
+export async function confirm(target: Target, { isAdopted = false } = {}): Promise<Error | undefined> {
   const { hasMark, request, name } = target;
-  const { existing, failure, isOverdue } = await waitFor(target, PROPAGATION_MS, isOwnOrFailed);
+  const { existing, failure, isOverdue } = await waitFor(target, PROPAGATION_MS, isShownAsOwn);
   if (existing?.isOwn) return undefined;
+  if (isAdopted && !existing && !failure) return new VanishedThing(describeVanishedThing(name));
 
   const cause = failure && formatError(failure.error);
   request.log.warn(hasMark ? describeUnseenMark(name, cause) : describeHiddenThing(name, cause));
@@ -98,12 +106,12 @@ export async function applyInPlace(target: Target, existing: Existing): Promise<
   const result = await callApply(target, existing);
   if (!hasMark || isPending(result)) return result;
 
-  const after = await waitFor(target, PROPAGATION_MS, (last) => last.existing?.kind !== 'none');
+  const after = await waitFor(target, PROPAGATION_MS, (now) => now?.kind !== 'none');
   if (after.existing === undefined || after.existing.isOwn) return result;
   request.log.warn(describeUnseenMark(name));
 
   // A mark that comes late may be another owner's. After a change of name, the old properties describe another thing.
-  const isLost = after.existing.kind === 'none' ? after.isOverdue : after.isPrompt;
+  const isLost = after.existing.kind === 'none' ? after.isOverdue : after.first.existing === after.existing;
   if (!isLost || listChangedNames(target).length > 0 || request.issues.length > 0) return result;
 
   const overwritten = { found: after.existing.found, mark: existing.mark };
@@ -122,7 +130,7 @@ async function restoreMark(target: Target, overwritten: Pick<Existing, 'found' |
     return false;
   }
 
-  const { existing } = await waitFor(target, SHORT_WAIT_MS, isOwnOrFailed);
+  const { existing } = await waitFor(target, SHORT_WAIT_MS, isShownAsOwn);
   return existing?.isOwn === true;
 }
 
@@ -134,6 +142,13 @@ function swapProperties(target: Target): Target {
   return { ...target, request: { ...target.request, ...swapped, idempotencyToken } };
 }
 
-function isOwnOrFailed({ existing, failure }: Lookup): boolean {
-  return existing?.isOwn === true || failure !== undefined;
+function isShownAsOwn(existing: Existing | undefined): boolean {
+  return existing?.isOwn === true;
+}
+
+/** Some clients report a conflict only by a status or a code. */
+function isConflictError(error: unknown): boolean {
+  const { status, statusCode, code } = toRecord(error);
+  const fields = [status, statusCode, code, readStatus(error)].filter((field) => typeof field !== 'object');
+  return reportsConflict([formatError(error), ...fields].map(String).join(' '));
 }

@@ -37,10 +37,19 @@ export function expectTarget(named: Named, request: Request, id?: string): Targe
 /** Looks for the thing under the properties, and then under the values that their defaults used to have. */
 export async function findDeployed(target: Target): Promise<{ target: Target; existing?: Existing }> {
   const existing = await callFind(target);
-  const earlier = existing === undefined ? locateByOldDefaults(target) : undefined;
+  const earlier = existing?.isOwn ? undefined : locateByOldDefaults(target);
 
   const deployed = earlier && (await callFind(earlier));
   return earlier && deployed?.kind === 'this ID' ? { target: earlier, existing: deployed } : { target, existing };
+}
+
+/** A thing that is being deleted may be gone already. The poll must then not turn to another owner's. */
+export async function locatePolled(wanted: Target): Promise<Target> {
+  const earlier = locateByOldDefaults(wanted);
+  if (earlier === undefined) return wanted;
+
+  const { target, existing } = await findDeployed(wanted);
+  return existing?.isOwn === false ? earlier : target;
 }
 
 /**
@@ -51,7 +60,7 @@ export async function findDeployed(target: Target): Promise<{ target: Target; ex
  *
  * @returns undefined unless other defaults would give the thing its ID as its name
  */
-export function locateByOldDefaults(target: Target): Target | undefined {
+function locateByOldDefaults(target: Target): Target | undefined {
   const { replaceOn, hasMark, request, name, id } = target;
   if (!hasMark || name === id || isDefaultId(id)) return undefined;
 

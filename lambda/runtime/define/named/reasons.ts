@@ -87,7 +87,7 @@ export function describeWrongMark(name: string, mark: string): string {
 
 export function describeOverwrittenMark(name: string, mark: string | undefined): string {
   const change = mark ? `changed the mark of "${name}" to "${mark}"` : `removed the mark of "${name}"`;
-  return `apply has ${change}, so the old properties were applied again. ${STORE_SAFELY}`;
+  return `apply has ${change}, so the old properties were applied again. ${STORE_SAFELY} ${IN_A_ROLLBACK}`;
 }
 
 /** `apply` has succeeded for a thing without a mark. */
@@ -95,7 +95,11 @@ export function describeHiddenThing(name: string, cause = 'Match names in find a
   return `find does not return "${name}" after apply. ${cause}`;
 }
 
-/** `apply` has succeeded, but `find` does not confirm that. */
+export function describeVanishedThing(name: string): string {
+  return `"${name}" was adopted, and has vanished since. It may have been in deletion. Deploy again.`;
+}
+
+/** The request has failed, and nothing shows that it alone has created the thing. */
 export function describeKeptThing(name: string): string {
   return `"${name}" was not deleted. If this request has created it, delete it before you deploy again`;
 }

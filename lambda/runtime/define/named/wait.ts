@@ -1,5 +1,5 @@
 /** Repeats `find`, because a service may be slow to show a change. A prompt service never waits. */
-import { findOnce, type Existing, type Target } from './calls';
+import { findOnce, InvalidFound, type Existing, type Target } from './calls';
 import { LAST_ATTEMPT_MS } from '../../../shared/denied';
 import { getNamedMembers } from '../../methods/named-members';
 
@@ -10,14 +10,13 @@ const FIRST_PAUSE_MS = 100;
 const MAX_PAUSE_MS = 5_000;
 
 /** One call of `find`. It has neither member if the thing does not exist. */
-export interface Lookup {
+interface Lookup {
   readonly existing?: Existing;
   readonly failure?: { readonly error: unknown };
 }
 
 export interface Wait extends Lookup {
-  /** Whether the first lookup has ended the wait. */
-  readonly isPrompt: boolean;
+  readonly first: Lookup;
   /** Whether the service has had the whole limit, in vain. */
   readonly isOverdue: boolean;
 }
@@ -26,21 +25,26 @@ export interface Wait extends Lookup {
  * Returns the last lookup, and never throws. A wait takes at most a third of the time that is left beyond 5 seconds, so
  * a unit test with the default timeout has none.
  */
-export async function waitFor(target: Target, limitMs: number, isSettled: (last: Lookup) => boolean): Promise<Wait> {
+export async function waitFor(
+  target: Target,
+  limitMs: number,
+  isSettled: (existing: Existing | undefined) => boolean,
+): Promise<Wait> {
   const { deadline, signal } = target.request;
   const startedAt = Date.now();
   const allowedMs = Math.min(limitMs, (deadline.getTime() - startedAt - LAST_ATTEMPT_MS) / 3);
 
-  for (let pausedMs = 0; ; ) {
-    const last = await lookUp(target);
-    const isPrompt = pausedMs === 0;
-    if (isSettled(last) || signal.aborted) return { ...last, isPrompt, isOverdue: false };
+  const first = await lookUp(target);
+  for (let last = first, pausedMs = 0; ; last = await lookUp(target)) {
+    // Any other error may pass. DynamoDB has no tags for a table that it is still creating.
+    const isFinal = last.failure ? last.failure.error instanceof InvalidFound : isSettled(last.existing);
+    if (isFinal || signal.aborted) return { ...last, first, isOverdue: false };
 
     const elapsedMs = Date.now() - startedAt;
     const waitedMs = Math.max(elapsedMs, pausedMs);
     // Fake timers stop the clock, and with it the test's service.
-    const isClockStopped = !isPrompt && elapsedMs === 0;
-    if (waitedMs >= allowedMs || isClockStopped) return { ...last, isPrompt, isOverdue: waitedMs >= limitMs };
+    const isClockStopped = pausedMs > 0 && elapsedMs === 0;
+    if (waitedMs >= allowedMs || isClockStopped) return { ...last, first, isOverdue: waitedMs >= limitMs };
 
     const pauseMs = Math.ceil(Math.min(pausedMs + FIRST_PAUSE_MS, MAX_PAUSE_MS, allowedMs - waitedMs));
     await getNamedMembers(target.request).sleep(pauseMs);

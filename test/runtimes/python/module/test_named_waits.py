@@ -175,6 +175,70 @@ def test_the_deletion_of_a_failed_replacement_ends_or_is_named(
     assert ('"b" is still being deleted' in str(failure.value)) == ("b" in names)
 
 
+def test_a_failed_replacement_deletes_a_thing_whose_mark_alone_shows_late(service: Service) -> None:
+    service.mark_delay = 8
+    resource = service.declare()
+    resource.create(name="a")
+
+    with pytest.raises(DeploymentFailed):
+        resource.update(name="b", size="bad")
+
+    assert service.list_names() == ["a"]
+
+
+def build_error(**members: object) -> Exception:
+    error = ValueError("No.")
+    for name, value in members.items():
+        setattr(error, name, value)
+    return error
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        build_error(status=409),
+        build_error(__cause__=build_error(__context__=FileExistsError())),
+        build_error(exceptions=(ValueError("Duplicate entry"),)),
+    ],
+)
+def test_a_conflict_anywhere_in_the_error_keeps_the_thing(
+    service: Service, monkeypatch: pytest.MonkeyPatch, error: Exception
+) -> None:
+    def apply(request: Request[Any], found: Found | None) -> None:
+        Service.apply(service, request, found)
+        raise error
+
+    monkeypatch.setattr(service, "apply", apply)
+
+    with pytest.raises(DeploymentFailed):
+        service.declare().create(name="a")
+
+    assert service.list_names() == ["a"]
+
+
+def test_an_error_of_find_does_not_end_a_wait(service: Service, monkeypatch: pytest.MonkeyPatch) -> None:
+    def find(request: Request[Any]) -> Found | None:
+        if service.things and service.waited < 20:
+            raise ValueError("The table is being created.")
+        return Service.find(service, request)
+
+    monkeypatch.setattr(service, "find", find)
+    service.marks_by_size = {1: "payments"}
+
+    with pytest.raises(DeploymentFailed, match='It shows "payments"'):
+        service.declare().create(name="a", size=1)
+
+
+def test_a_create_fails_if_the_thing_that_it_has_adopted_vanishes(
+    service: Service, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    service.declare().create(name="a")
+    monkeypatch.setattr(service, "apply", lambda _request, _found: service.things.clear())
+
+    with pytest.raises(DeploymentFailed, match=r'^"a" was adopted, and has vanished'):
+        service.declare().create(name="a")
+
+
 def test_a_delete_request_does_not_wait_for_a_soft_deletion(service: Service) -> None:
     service.deletion_delay = math.inf
     resource = service.declare()

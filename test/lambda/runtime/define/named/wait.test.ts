@@ -141,6 +141,33 @@ describe('after a failed apply', () => {
     expect([reason, resource.listNames()]).toEqual([expect.stringContaining('"b" was not deleted'), ['b']]);
   });
 
+  test('a replacement deletes a thing whose mark alone shows late', async () => {
+    const resource = aSlowResource({ markMs: 8_000 });
+
+    await resource.update({ name: 'b', size: 'bad' });
+
+    expect(resource.listNames()).toEqual([]);
+  });
+
+  test.each([{ status: 409 }, { code: 'EEXIST' }, { $metadata: { httpStatusCode: 412 } }])(
+    'that reports a conflict only as %j, the thing stays',
+    async (fields) => {
+      const resource = aSlowResource(
+        {},
+        {
+          apply: async (request, found) => {
+            await resource.methods.apply(request, found);
+            throw Object.assign(new Error('No.'), fields);
+          },
+        },
+      );
+
+      await resource.update({ name: 'b' });
+
+      expect(resource.listNames()).toEqual(['b']);
+    },
+  );
+
   test.each([
     ['denied', {}, 10_000],
     ['duplicate', {}, 0],
@@ -171,6 +198,38 @@ describe('the deletion of a failed replacement', () => {
       ms: 10_000,
     });
   });
+});
+
+test('an error of find does not end a wait', async () => {
+  const resource = aSlowResource(
+    {},
+    {
+      find: async () => {
+        if (resource.things.size === 0) return undefined;
+        if (waitedMs < 20_000) throw new Error('The table is being created.');
+        return { mark: 'payments' };
+      },
+    },
+  );
+
+  expect((await resource.create({ name: 'a' })).reason).toContain('It shows "payments"');
+});
+
+test('a replacement fails if the thing that it has adopted vanishes, and its retry creates a new one', async () => {
+  const resource = aSlowResource(
+    {},
+    {
+      apply: async (request, found) => (found ? void resource.things.clear() : resource.methods.apply(request, found)),
+    },
+  );
+  await resource.update({ name: 'b' });
+
+  const results = [await resource.update({ name: 'b' }), await resource.update({ name: 'b' })];
+
+  expect(results).toMatchObject([
+    { reason: expect.stringMatching(/^"b" was adopted, and has vanished/) },
+    { status: 'SUCCESS' },
+  ]);
 });
 
 test('a Delete request does not wait for a soft deletion', async () => {

@@ -41,10 +41,12 @@ export function createDeployTaskHandler(clock: Clock): LambdaHandler {
 
       const run = new Run(task, request, clock);
       const update = { owner, physicalId, task, before };
-      const physicalResourceId = chooseIdAfterUpdate(update);
       const plan = planRun(update);
-      const isRollback = plan === 'run-unless-rollback' && isRollbackPhase(await run.readStackPhase());
-      if (plan !== 'skip' && !isRollback) return { physicalResourceId, ...(await run.start()) };
+      const isRollback = plan.endsWith('rollback') && isRollbackPhase(await run.readStackPhase());
+      // A new ID in a rollback would cause a Delete for the old one.
+      const physicalResourceId = isRollback ? choosePhysicalId(owner, task, physicalId) : chooseIdAfterUpdate(update);
+      const runs = plan === 'run' || plan === (isRollback ? 'run-if-rollback' : 'run-unless-rollback');
+      if (runs) return { physicalResourceId, ...(await run.start()) };
 
       log.info('The job does not run, because it is unchanged or this is a rollback.');
       return { physicalResourceId, outputs: keepOutputs(task) };

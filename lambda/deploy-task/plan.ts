@@ -7,7 +7,7 @@
  * | the Update                                                        | the job                                    |
  * |-------------------------------------------------------------------|--------------------------------------------|
  * | follows a success, and changes nothing or only switches to `once` | does not run                               |
- * | follows a success, and only hides the secrets in its version      | does not run                               |
+ * | follows a success, and only hides the secrets in its version      | runs only in a rollback, by `runOnRollback` |
  * | has `runOnRollback`, and valid old properties                     | runs                                       |
  * | returns to the run in the physical ID: it undoes a failed Update  | does not run                               |
  * | changes the job                                                   | runs, unless the stack is rolling back     |
@@ -40,13 +40,15 @@ export interface TaskUpdate {
   readonly before: SentTask | undefined;
 }
 
-export function planRun(update: TaskUpdate): 'skip' | 'run' | 'run-unless-rollback' {
+export function planRun(update: TaskUpdate): 'skip' | 'run' | 'run-unless-rollback' | 'run-if-rollback' {
   const { owner, physicalId, task, before } = update;
   const runId = computeRunId(owner, task);
   const isUnchanged =
     before !== undefined && listUnchangedTasks(before).some((unchanged) => runId === computeRunId(owner, unchanged));
 
-  if (followsSuccess(update) && (isUnchanged || isHiding(update))) return 'skip';
+  if (followsSuccess(update) && isUnchanged) return 'skip';
+  // The rollback of a change from a secret to another value looks the same.
+  if (followsSuccess(update) && isHiding(update)) return task.runOnRollback ? 'run-if-rollback' : 'skip';
   // Invalid properties have started no job, so their rollback has nothing to undo.
   if (task.runOnRollback && before !== undefined) return 'run';
   return physicalId === runId ? 'skip' : 'run-unless-rollback';

@@ -10,6 +10,7 @@ import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
+from urllib.parse import unquote
 
 NOTHING_CREATED = "cdk-custom-resource-kit::nothing-made"
 """The placeholder ID of a failed Create that created nothing."""
@@ -23,7 +24,7 @@ MAX_RESPONSE_BYTES = 4096
 
 _RESERVED_PROPERTIES = ("ServiceToken", "ServiceTimeout", "PropertyTypes", "OutputNames")
 _NUMBER = re.compile(r"[+-]?[0-9]+(\.[0-9]+)?([eE][+-]?[0-9]+)?")
-_SECRET_MARK = re.compile(r"secret(?: ([0-9]+) ([0-9]+))?")
+_SECRET_MARK = re.compile(r"secret(?: ([0-9]+)((?: [#?][0-9]+:\S*)+))?")
 _MAX_EXACT_FLOAT = 2**53
 _SHORT_MARK = re.compile(r"[0-9a-f]{32}")
 _SHORT_MARK_LENGTH = 32
@@ -54,13 +55,24 @@ def _list_secrets(value: object, example: object) -> Iterator[object]:
     if isinstance(example, str) and (mark := _SECRET_MARK.fullmatch(example)):
         yield value
         if mark[1] and isinstance(value, str):
-            yield value[int(mark[1]) : -int(mark[2]) or None]
+            yield from _list_secret_tokens(value[int(mark[1]) :], mark[2].split())
     elif isinstance(value, dict) and isinstance(example, dict):
         for name, member in example.items():
             yield from _list_secrets(value.get(name), member)
     elif isinstance(value, list) and isinstance(example, list):
         for element, one in zip(value, (one for one in example if one != "left out"), strict=False):
             yield from _list_secrets(element, one)
+
+
+def _list_secret_tokens(rest: str, parts: list[str]) -> Iterator[str]:
+    """src/wire/secret-type.ts describes the parts."""
+    for number, part in enumerate(parts, 1):
+        length, _, anchor = part[1:].partition(":")
+        token = rest[: -int(length) or None] if number == len(parts) else rest.partition(unquote(anchor))[0]
+
+        if part.startswith("#"):
+            yield token
+        rest = rest[len(token) + int(length) :]
 
 
 def _restore_members(members: Mapping[str, object], types: object) -> dict[str, object]:

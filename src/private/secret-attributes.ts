@@ -13,17 +13,21 @@
 import { CfnParameter, CfnResource, Reference } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { findReferences, FoundReference } from './template-graph';
+import { isSecretName } from '../wire/secret-names';
 
-const OF_AWS = ['AWS::Cognito::UserPoolClient.ClientSecret', 'AWS::IAM::AccessKey.SecretAccessKey'];
-
-/** A bare `secret` is often a name or an ARN, and a `token` is often published. */
-const SECRET_NAME = /(?:password|passphrase|clientsecret|secretaccesskey|secretkey|privatekey|apikey)$/i;
+const OF_AWS = [
+  'AWS::Cognito::UserPoolClient.ClientSecret',
+  'AWS::IAM::AccessKey.SecretAccessKey',
+  // aws-cdk-lib's `userPoolClientSecret`
+  'Custom::DescribeCognitoUserPoolClient.UserPoolClient.ClientSecret',
+];
 
 /** The key under which a resource lists its secret outputs. Every copy of this package reads it. */
 const SECRET_OUTPUTS = Symbol.for('cdk-custom-resource-kit.secretOutputs');
 
+/** An output such as `dbSecret` is often an ARN, which only the runtime can see. */
 export function hasSecretName(output: string): boolean {
-  return SECRET_NAME.test(output.replace(/[_-]/g, ''));
+  return isSecretName(output) && !/(?<!client[_-]?)secret$/i.test(output);
 }
 
 export function addSecretOutputs(resource: CfnResource, names: readonly string[]): void {
@@ -41,9 +45,11 @@ export function isNoEchoParameter(construct: IConstruct): boolean {
 
 /** Finds the secret attributes and `NoEcho` parameters in a value. */
 export function findSecrets(value: unknown, scope: IConstruct): FoundReference[] {
-  return findReferences(value, scope).filter(
-    ({ reference, element }) => isSecretAttribute(reference) || isNoEchoParameter(element),
-  );
+  return findReferences(value, scope).filter(({ reference }) => isSecret(reference));
+}
+
+export function isSecret(reference: Reference): boolean {
+  return isSecretAttribute(reference) || isNoEchoParameter(reference.target);
 }
 
 function listSecretOutputs(resource: CfnResource): readonly unknown[] {

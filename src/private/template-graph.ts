@@ -12,11 +12,9 @@ import {
   IResolvable,
   IResolveContext,
   Reference,
-  ResolutionTypeHint,
   Stack,
   StringConcat,
   Tokenization,
-  TokenizedStringFragments,
 } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { isPlain, toMembers } from '../contract/values';
@@ -41,8 +39,6 @@ export interface FoundReference {
   readonly path: readonly string[];
   readonly element: CfnElement;
   readonly reference: Reference;
-  /** Whether the app uses it as a string or a number. Otherwise it may be a list. */
-  readonly isScalar: boolean;
 }
 
 /** Returns a resource's entry in the template, including overrides and the changes that aspects have applied so far. */
@@ -167,7 +163,6 @@ class ReferenceCollector extends DefaultTokenResolver {
   public readonly found: FoundReference[] = [];
   /** Unlike `found`, this includes the stack of a pseudo parameter. */
   public readonly targets: IConstruct[] = [];
-  private readonly inStrings = new Set<IResolvable>();
 
   constructor(private readonly conditions: readonly CfnCondition[]) {
     super(new StringConcat());
@@ -176,8 +171,7 @@ class ReferenceCollector extends DefaultTokenResolver {
   public override resolveToken(token: IResolvable, context: IResolveContext, postProcessor: IPostProcessor): unknown {
     if (Reference.isReference(token)) this.targets.push(token.target);
     if (Reference.isReference(token) && CfnElement.isCfnElement(token.target)) {
-      const isScalar = this.inStrings.has(token) || token.typeHint === ResolutionTypeHint.NUMBER;
-      this.found.push({ path: context.documentPath, element: token.target, reference: token, isScalar });
+      this.found.push({ path: context.documentPath, element: token.target, reference: token });
     }
 
     const resolved: unknown = super.resolveToken(token, context, postProcessor);
@@ -187,11 +181,6 @@ class ReferenceCollector extends DefaultTokenResolver {
     const condition = this.conditions.find(({ logicalId, stack }) => stack.resolve(logicalId) === Condition);
     if (condition !== undefined) context.resolve(condition.expression);
     return resolved;
-  }
-
-  public override resolveString(fragments: TokenizedStringFragments, context: IResolveContext): unknown {
-    for (const token of fragments.tokens) this.inStrings.add(token);
-    return super.resolveString(fragments, context);
   }
 }
 

@@ -3,11 +3,8 @@
  * one must not count. python/custom_resource_kit/_secret_outputs.py has the same rules.
  */
 import type { Data } from './flatten';
+import { isSecretName } from '../../../src/wire/secret-names';
 import { isPlain, parseJson } from '../values';
-
-/** Other tokens are usually published, such as `verificationToken`. */
-const SECRET_NAME =
-  /(?:pass(?:word|phrase)|secret(?:string|value)?|(?:^|access|api|auth|refresh|session)token|(?:api|private|secret(?:access)?)key)$/i;
 
 /** A shorter string would occur in harmless outputs. */
 const MIN_LENGTH = 4;
@@ -45,8 +42,4 @@ export function listSecretStrings(secret: unknown): readonly string[] {
   const members = Object.entries(isPlain(parsed) ? parsed : {}).filter(([name]) => isSecretName(name));
   const strings = [secret, ...members.map(([, member]) => member)].filter((value) => typeof value === 'string');
   return strings.map((value) => value.trim()).filter((value) => value.length >= MIN_LENGTH);
-}
-
-function isSecretName(name: string): boolean {
-  return SECRET_NAME.test(name.replace(/[_-]/g, ''));
 }

@@ -13,17 +13,11 @@ import {
   Tokenization,
 } from 'aws-cdk-lib';
 import { markOmittedElements } from './omitted-elements';
+import { inferSecretType } from './secret-type';
 import { hasUnresolved } from './transportable';
-import { isPlain, toMembers } from '../../contract/values';
+import { isPlain } from '../../contract/values';
 import { findSecrets } from '../../private/secret-attributes';
-import {
-  OMITTED_TYPE,
-  STRING_TYPE,
-  encodeSecretType,
-  encodeType,
-  encodePropertyTypes,
-  joinListTypes,
-} from '../../wire/property-types';
+import { OMITTED_TYPE, STRING_TYPE, encodeType, encodePropertyTypes, joinListTypes } from '../../wire/property-types';
 
 /** Represents null, which a template cannot contain. `PropertyTypes` marks this string as null. */
 const NULL = Token.asAny('null');
@@ -69,16 +63,7 @@ function inferTokenType(value: unknown, typing: Typing): string | undefined {
   // A number must keep its type, and the members of a list or an object have their own marks.
   const isSentAsIs = type === undefined ? typeof value !== 'number' && Token.isUnresolved(value) : type === STRING_TYPE;
   const isSecret = typing.marksSecrets && isSentAsIs && findSecrets(value, typing.context.scope).length > 0;
-  return isSecret ? markSecret(value, typing.context) : type;
-}
-
-/** An error may quote the secret without the text around it. */
-function markSecret(value: unknown, context: IResolveContext): string {
-  const { 'Fn::Join': join } = toMembers(context.resolve(value));
-  const [, parts]: unknown[] = Array.isArray(join) ? join : [];
-  const ends: unknown[] = Array.isArray(parts) ? [parts[0], parts.at(-1)] : [];
-  const [prefix = '', suffix = ''] = ends.map((part) => (typeof part === 'string' ? part : ''));
-  return encodeSecretType(prefix, suffix);
+  return isSecret ? inferSecretType(value, typing.context.scope) : type;
 }
 
 function inferValueType(value: unknown, typing: Typing): string | undefined {

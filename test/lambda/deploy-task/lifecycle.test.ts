@@ -247,6 +247,15 @@ test.each(VARIANTS)('with runOnRollback, each kind of rollback runs the old vers
   expect([listRuns(), stack.leftRunning]).toEqual([['v1', 'v2', 'v1', 'v3', 'v1', 'v4', 'v1'], 0]);
 });
 
+test('with runOnRollback, the rollback of a change from a secret to another value runs the job', async () => {
+  const task = (version: string) => at('v1', { runOnRollback: true, version });
+  const stack = await deployEach(task('hash <secret>1</secret>'));
+
+  await stack.deploy({ task: task('hash arn'), siblingFails: 'afterwards' });
+
+  expect(listRuns()).toEqual(['v1', 'v1', 'v1']);
+});
+
 describe.each([false, true])('onDestroy, with a stale status: %s', (isStale) => {
   const onDestroy = at('bye', { runs: 'destroy' });
   const task = at('v1');

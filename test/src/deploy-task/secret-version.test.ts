@@ -67,6 +67,22 @@ test("the version changes with the properties of the secret's resource, but not 
   expect(readVersion(keepId('Mail', 1))).toBe(readVersion(keepId('Post', 1)));
 });
 
+test('it follows the properties of a custom resource whose output the source reads, but copies no output', () => {
+  const readWith = (serial: number) =>
+    readVersion((stack) => {
+      const props = { provider: aProvider(new NestedStack(stack, 'Admins')), resourceType: 'Custom::Admin' };
+      const admin = new TypedCustomResource(stack, 'Admin', {
+        ...props,
+        properties: { serial },
+        outputs: { session: OutputType.STRING },
+      });
+      return aPassword(stack, { session: admin.getAttString('session') });
+    });
+
+  expect(readWith(1)).not.toBe(readWith(2));
+  expect(readWith(1)).not.toContain('GetAtt');
+});
+
 test('it follows the values of those properties that are only known at deployment, as strings and without secrets', () => {
   const version = readVersion((stack) => {
     const queue = new Queue(stack, 'Queue');
@@ -83,7 +99,7 @@ test('it follows the values of those properties that are only known at deploymen
   expect(values).toEqual([
     { Ref: expect.stringMatching(/^User/) },
     { Ref: 'Key' },
-    { 'Fn::GetAtt': [expect.stringMatching(/^Queue/), 'Arn'] },
+    { Ref: expect.stringMatching(/^Queue/) },
     { Ref: 'Serial' },
     { 'Fn::Join': [',', { Ref: 'Zones' }] },
   ]);

@@ -1,11 +1,13 @@
 /** Which properties `PropertyTypes` marks as secret, and for which providers. */
 import { Aws, CfnCondition, CfnParameter, Fn, Lazy, NestedStack, Stack } from 'aws-cdk-lib';
+import { UserPool } from 'aws-cdk-lib/aws-cognito';
 import { AccessKey, User } from 'aws-cdk-lib/aws-iam';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import * as z from 'zod';
 import * as kit from '../../../src';
 import { defineResource } from '../../../src/contract';
 import { defineConstruct } from '../../../src/typed';
+import { listSecretProperties } from '../../../src/wire/property-types';
 import { aFunction } from '../deploy-task/support';
 import { aFolder, aProject, aProvider, aStack, getResources, removeTemporaryFolders, theOne } from '../support';
 
@@ -68,8 +70,22 @@ test.each<[string, (stack: Stack) => unknown, string | undefined]>([
     (stack) => new AccessKey(stack, 'Key', { user: new User(stack, 'Mailer') }).secretAccessKey.unsafeUnwrap(),
     '"secret"',
   ],
+  [
+    "an app client's secret",
+    (stack) =>
+      new UserPool(stack, 'Users').addClient('Web', { generateSecret: true }).userPoolClientSecret.unsafeUnwrap(),
+    '"secret"',
+  ],
   ['a NoEcho parameter', aParameter, '"secret"'],
-  ['text around a secret', (stack) => `😀 ${aParameter(stack)};`, '"secret 2 1"'],
+  ['text around a secret', (stack) => `😀 ${aParameter(stack)};`, '"secret 2 #1:%3B"'],
+  [
+    'a secret beside another token',
+    (stack) => `-p ${aParameter(stack)} -h ${Aws.REGION}`,
+    '"secret 3 #4:%20-h%20 ?0:"',
+  ],
+  ['joined tokens', (stack) => Fn.join(':', [Aws.REGION, Aws.PARTITION + aParameter(stack)]), '"secret 0 ?1:%3A #0:"'],
+  ['a token', (stack) => anOutput(stack, 'accessToken'), '"secret"'],
+  ['an output that may be the ARN of a secret', (stack) => anOutput(stack, 'dbSecret'), undefined],
   ['a list', (stack) => ['a', { pin: aParameter(stack), port: 1 }], '["",{"pin":"secret","port":0}]'],
   ['a list with an omitted element', (stack) => [Aws.NO_VALUE, aParameter(stack)], '["left out","secret"]'],
   [
@@ -85,6 +101,15 @@ test.each<[string, (stack: Stack) => unknown, string | undefined]>([
   const stack = aStack();
 
   expect(readTypes(stack, { properties: { key: getValue(stack) } })).toBe(type && `{"key":${type}}`);
+});
+
+test('the receiver finds each secret between other tokens', () => {
+  const stack = aStack();
+  const [pin, text] = [aParameter(stack), ' 😀 and a text that is long, and a text '];
+  const PropertyTypes = readTypes(stack, { properties: { key: `${Aws.REGION}${text}${pin}${text}${pin}.` } });
+  const key = `eu-west-1${text}wal nut${text}fer.ry.`;
+
+  expect(listSecretProperties({ ResourceProperties: { key, PropertyTypes } })).toEqual([key, 'wal nut', 'fer.ry']);
 });
 
 test('a condition that selects the secret also selects its mark', () => {

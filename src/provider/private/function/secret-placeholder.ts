@@ -2,7 +2,8 @@
  * Stands in for a secret attribute in a job's version, which Step Functions stores.
  *
  * A secret changes when its resource is replaced, or gets other properties. So the placeholder has that resource's ID,
- * a digest of its properties, and their values that are only known at deployment. A change of this format runs jobs.
+ * a digest of its properties, and the IDs and parameters that those refer to. It has no attribute, which could be another
+ * secret, a list, or absent. A change of this format runs jobs.
  */
 import { CfnParameter, CfnResource, Fn, Reference, Stack, Token } from 'aws-cdk-lib';
 import { toMembers } from '../../../contract/values';
@@ -49,7 +50,11 @@ function traceSecrets(start: readonly FoundReference[]): { sources: CfnResource[
 
   // The loop also visits the references that it adds.
   for (const { reference, element } of inputs) {
-    if (!isSecretAttribute(reference) || !CfnResource.isCfnResource(element) || sources.includes(element)) continue;
+    if (!CfnResource.isCfnResource(element) || sources.includes(element)) continue;
+    // The outputs of a custom resource can change while its ID stays.
+    const isCustom = /^Custom::|::CustomResource$/.test(element.cfnResourceType) && reference.displayName !== 'Ref';
+    if (!isCustom && !isSecretAttribute(reference)) continue;
+
     sources.push(element);
     const own = findResourceReferences(element, []).filter(({ path }) => !path.includes('ServiceToken'));
     inputs.push(...sortDistinct(own));
@@ -82,9 +87,7 @@ function copyValue(input: FoundReference, consumer: Stack): string | undefined {
   }
   if (!CfnResource.isCfnResource(element)) return undefined;
 
-  // Any other attribute may be a list, which would make the template invalid.
-  const value = input.isScalar && !isSecretAttribute(input.reference) ? Token.asString(input.reference) : element.ref;
   const { condition } = element.cfnOptions;
-  if (condition === undefined) return value;
-  return element.stack === consumer ? Fn.conditionIf(condition.logicalId, value, '').toString() : undefined;
+  if (condition === undefined) return element.ref;
+  return element.stack === consumer ? Fn.conditionIf(condition.logicalId, element.ref, '').toString() : undefined;
 }

@@ -41,8 +41,9 @@ const PROPERTIES = [
 
 const WITH_SECRETS = [
   { key: 'walnut', other: 'bob', PropertyTypes: '{"key":"secret"}' },
-  { key: '😀 walnut', PropertyTypes: '{"key":"secret 2 0"}' },
-  { key: 'walnut😀', PropertyTypes: '{"key":"secret 0 1"}' },
+  { key: '😀 walnut', PropertyTypes: '{"key":"secret 2 #0:"}' },
+  { key: 'walnut😀', PropertyTypes: '{"key":"secret 0 #1:%F0%9F%98%80"}' },
+  { key: '-p wal-nut -h db😀', PropertyTypes: '{"key":"secret 3 #4:%20-h%20 ?1:%F0%9F%98%80"}' },
   { key: ['bob', { pins: ['walnut'] }], PropertyTypes: '{"key":["","left out",{"pins":"secret"}]}' },
   { key: 'walnut', PropertyTypes: '{"key":"secretary"}' },
 ].flatMap((sent) => [{ ResourceProperties: sent }, { ResourceProperties: {}, OldResourceProperties: sent }]);

@@ -46,10 +46,14 @@ function replaceForm(text: string, form: string): string {
 
   // A timestamp may contain the digits of a PIN.
   const pattern = /^\d+$/.test(form) ? new RegExp(`(?<!\\d[.]?)${form}(?![.]?\\d)`, 'g') : form;
-  return text.replaceAll(pattern, (_, at: number) => {
-    const isJsonMember = /\w": ?\[?$/.test(text.slice(Math.max(0, at - 5), at));
-    return isJsonMember ? '"***"' : '***';
-  });
+  return text.replaceAll(pattern, (_, at: number) => (isJsonValueAt(text, at) ? '"***"' : '***'));
+}
+
+/** Whether a position follows a name or an element of JSON, outside any string. */
+function isJsonValueAt(text: string, at: number): boolean {
+  const before = text.slice(text.lastIndexOf('\n', at) + 1, at);
+  const outside = before.replace(/"[^"\\]*(?:\\.[^"\\]*)*"/g, '');
+  return outside !== before && !outside.includes('"') && /[:,[] ?$/.test(outside);
 }
 
 /** Returns undefined if the chunk has no secret. */
@@ -110,6 +114,7 @@ function maskDescriptors(): void {
       else process.nextTick(given.at(-1), null, length, given[1]);
     },
   });
+  process.getBuiltinModule('module').syncBuiltinESMExports();
 }
 
 function isHeader(chunk: string | Buffer): chunk is Buffer {

@@ -8,10 +8,11 @@ const MIN_SECRET_LENGTH = 4;
 /** `scheme://user:password@`. Drivers accept URLs that `new URL` rejects, such as those with several hosts. */
 const URL_PASSWORD = /^[\w+.:-]+:[/][/][^:/]*:(.+)@/s;
 
-/** `password=…` in a DSN of libpq, ODBC or JDBC, with or without quotes. */
-const DSN_PASSWORD = /(?:^|[\s;?&])(?:password|pwd) *= *(?:'((?:\\.|[^'\\])+)'|([^\s;&]+))/i;
+/** `password=…` in a DSN of libpq, ODBC or JDBC, with or without quotes or braces. */
+const DSN_PASSWORD = /(?:^|[\s;?&])(?:password|pwd) *= *(?:'((?:\\.|[^'\\])+)'|[{]([^}]+)[}]|(\S+))/i;
 
-const SECRET_NAME = /pass|pwd|secret|token|key|credential/i;
+/** Only its end counts, because `token_type` and `keyVersion` are harmless. */
+const SECRET_NAME = /(?:pass(?:word|phrase|code)?|pwd|secret(?:_?string|_?value)?|token|key|credentials?)[_\d]*$/i;
 
 /** A string of this length is unlikely to be in a line by chance. */
 const MIN_UNIQUE_LENGTH = 16;
@@ -74,8 +75,9 @@ function listParts(secret: unknown, name: string | undefined, seen: Set<unknown>
 
 function listPasswords(address: string): readonly string[] {
   const [, inUrl] = URL_PASSWORD.exec(address) ?? [];
-  const [, quoted, bare] = DSN_PASSWORD.exec(address) ?? [];
-  const written = [inUrl, quoted, bare].filter((password) => password !== undefined);
+  const [, quoted, braced, bare] = DSN_PASSWORD.exec(address) ?? [];
+  // Only libpq allows these separators in a bare password.
+  const written = [inUrl, quoted, braced, bare, bare?.split(/[;&]/)[0]].filter((password) => password !== undefined);
   return written.flatMap((password) => [password, decodePercent(password), password.replace(/\\(.)/g, '$1')]);
 }
 

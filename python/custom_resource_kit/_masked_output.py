@@ -13,7 +13,7 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-_BEFORE_JSON_MEMBER = re.compile(r'\w": ?\[?$')
+_JSON_STRING = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"')
 
 
 @functools.cache
@@ -25,7 +25,13 @@ def mask_output(mask: Callable[[str], str]) -> None:
 
     # Lambda's handler for `logging` writes to a descriptor of its own.
     format_record = logging.Handler.format
-    logging.Handler.format = lambda self, record: mask(format_record(self, record))  # type: ignore[method-assign]
+
+    def format_masked(handler: logging.Handler, record: logging.LogRecord) -> Any:
+        # The formatter of fluent-logger returns a dict.
+        formatted: object = format_record(handler, record)
+        return mask(formatted) if isinstance(formatted, str) else formatted
+
+    logging.Handler.format = format_masked  # type: ignore[method-assign, assignment]
 
 
 def replace_form(text: str, form: str) -> str:
@@ -36,8 +42,10 @@ def replace_form(text: str, form: str) -> str:
         return text.replace(form, "***")
 
     def replace(match: re.Match[str]) -> str:
-        is_json_member = _BEFORE_JSON_MEMBER.search(text, max(0, match.start() - 5), match.start())
-        return '"***"' if is_json_member else "***"
+        before = text[text.rfind("\n", 0, match.start()) + 1 : match.start()]
+        outside = _JSON_STRING.sub("", before)
+        is_json_value = outside != before and '"' not in outside and outside.rstrip(" ").endswith((":", ",", "["))
+        return '"***"' if is_json_value else "***"
 
     # A timestamp may contain the digits of a PIN.
     pattern = rf"(?<!\d)(?<!\d\.){form}(?!\.?\d)" if form.isdecimal() else re.escape(form)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
-import json
 import re
 from collections.abc import Mapping, Sequence
 from urllib.parse import unquote
@@ -13,7 +11,6 @@ _SECRET_NAME = re.compile(
     r"|(?:api|private|secret(?:access)?)key)$",
     re.IGNORECASE,
 )
-_MIN_LENGTH = 4  # A shorter string would occur in harmless outputs.
 _PUBLIC_VALUE = re.compile(r"arn:|true$|false$|$")
 _HOST = re.compile(r"[a-z\d-]+(?:\.[a-z\d-]+)+(?::\d+)?")
 
@@ -30,7 +27,7 @@ def has_secret_output(data: Mapping[str, str | list[str]], masked: Sequence[str]
 def _is_secret(name: str, value: str, masked: Sequence[str]) -> bool:
     if _PUBLIC_VALUE.match(value):
         return False
-    if _is_secret_name(name) or value in masked:
+    if is_secret_name(name) or value in masked:
         return True
     if _HOST.fullmatch(value):
         return False
@@ -39,23 +36,5 @@ def _is_secret(name: str, value: str, masked: Sequence[str]) -> bool:
     return any(secret in value or secret in decoded for secret in masked)
 
 
-def list_secret_strings(secret: object) -> list[str]:
-    """Lists a masked string itself, and the members with a secret's name. Those of a database's include its host."""
-    parsed = whole = _reveal(secret)
-    if isinstance(whole, str):
-        with contextlib.suppress(ValueError):
-            parsed = json.loads(whole)
-
-    members = parsed if isinstance(parsed, Mapping) else getattr(parsed, "__dict__", {})
-    named = [_reveal(member) for name, member in members.items() if _is_secret_name(str(name))]
-    strings = [value.strip() for value in (whole, *named) if isinstance(value, str)]
-    return [value for value in strings if len(value) >= _MIN_LENGTH]
-
-
-def _reveal(value: object) -> object:
-    """Unwraps pydantic's `SecretStr`."""
-    return value.get_secret_value() if hasattr(value, "get_secret_value") else value
-
-
-def _is_secret_name(name: str) -> bool:
+def is_secret_name(name: str) -> bool:
     return _SECRET_NAME.search(re.sub("[_-]", "", name)) is not None

@@ -14,17 +14,22 @@ from urllib.parse import quote, quote_plus, unquote
 
 from ._fields import is_model
 from ._masked_output import mask_output, replace_form
-from ._secret_outputs import list_secret_strings
+from ._secret_outputs import is_secret_name
 
 _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable.
 _MIN_UNIQUE_LENGTH = 16  # A string of this length is unlikely to be in a line by chance.
 _MAX_FORMS = 8000  # A handler may generate a secret in every request, and masking takes longer with each.
 _URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
-_DSN_PASSWORD = re.compile(r"(?:^|[\s;?&])(?:password|pwd) *= *(?:'((?:\\.|[^'\\])+)'|([^\s;&]+))", re.IGNORECASE)
-_SECRET_NAME = re.compile(r"pass|pwd|secret|token|key|credential", re.IGNORECASE)
+_DSN_PASSWORD = re.compile(
+    r"(?:^|[\s;?&])(?:password|pwd) *= *(?:'((?:\\.|[^'\\])+)'|\{([^}]+)\}|(\S+))", re.IGNORECASE
+)
+_SECRET_NAME = re.compile(
+    r"(?:pass(?:word|phrase|code)?|pwd|secret(?:_?string|_?value)?|token|key|credentials?)[_\d]*$", re.IGNORECASE
+)
 _BIND_PARAMETER = re.compile(r"(?<![:\w\\]):(\w+)(?!:)|\\(?=:)")
 # It ends before the line with the caret, whose line break a repr has escaped, or else before the next one.
 _EXCERPT = re.compile(r"(LINE \d+: )(.*?)(?=$|LINE \d+: |(?<!\\)\\+n +\^)", re.MULTILINE)
+_EXCERPT_IN_JSON = re.compile(r'(LINE \d+: )((?:[^"\\\n]|\\.)*?)(?="|LINE \d+: |\\+n +\^)')
 _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n", "\r": r"\r"})
 
 # They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
@@ -49,7 +54,7 @@ def register_secret(secret: object) -> None:
 
 
 def mask_secrets(text: str) -> str:
-    text = _EXCERPT.sub(_mask_excerpt, text)
+    text = _EXCERPT.sub(lambda match: _mask_excerpt(match, list(_forms)), text)
 
     # The longest comes first, because a shorter one may be a part of it.
     for form in sorted(_forms, key=len, reverse=True):
@@ -58,11 +63,12 @@ def mask_secrets(text: str) -> str:
 
 
 def _mask_credentials(text: str) -> str:
-    text = _EXCERPT.sub(_mask_excerpt, text)
-
     # Another thread may register a secret meanwhile.
-    found = [form for form, is_credential in _forms.copy().items() if is_credential and form in text]
-    for form in sorted(found, key=len, reverse=True):
+    forms = [form for form, is_credential in _forms.copy().items() if is_credential]
+    excerpt = _EXCERPT_IN_JSON if text.startswith('{"') else _EXCERPT
+    text = excerpt.sub(lambda match: _mask_excerpt(match, forms), text)
+
+    for form in sorted((form for form in forms if form in text), key=len, reverse=True):
         text = replace_form(text, form)
     return text
 
@@ -74,13 +80,13 @@ def _is_credential(part: str, name: str | None) -> bool:
     return bool(_SECRET_NAME.search(name)) and part not in ("true", "false", "null")
 
 
-def _mask_excerpt(match: re.Match[str]) -> str:
+def _mask_excerpt(match: re.Match[str], forms: list[str]) -> str:
     """libpq shortens the statement around a syntax error, so it may show only the start or the end of a secret."""
     label, excerpt = match.groups()
     if "..." not in excerpt:
         return match[0]
 
-    ends = [end for form in _forms.copy() for end in (form[:_MIN_SECRET_LENGTH], form[-_MIN_SECRET_LENGTH:])]
+    ends = [end for form in forms for end in (form[:_MIN_SECRET_LENGTH], form[-_MIN_SECRET_LENGTH:])]
     has_secret = any(end in excerpt for end in ends)
     return f"{label}***" if has_secret else match[0]
 
@@ -106,8 +112,7 @@ def _list_sql_forms(value: str) -> set[str]:
 
     # SQLAlchemy's text() takes :name for a parameter even inside a literal, and its error quotes the pieces.
     # Those of JSON would include words such as null, and its members are registered anyway.
-    is_json = value.startswith(('{"', '[{"')) and value.rstrip().endswith(("}", "]"))
-    if not is_json:
+    if _parse_members(value) is None:
         pieces = {piece for literal in literals for piece in _BIND_PARAMETER.split(literal) if piece}
         literals |= {piece for piece in pieces if len(piece.strip()) >= _MIN_SECRET_LENGTH}
 
@@ -132,7 +137,7 @@ def _list_parts(secret: object, name: str | None, parents: tuple[int, ...]) -> I
     parents = (*parents, id(secret))
 
     if _is_wrapped(secret):
-        yield from _list_parts(secret.get_secret_value(), None, parents)  # type: ignore[attr-defined]
+        yield from _list_parts(_reveal(secret), None, parents)
     elif (members := _read_members(secret)) is not None:
         for key, member in members.items():
             yield from _list_parts(member, str(key), parents)
@@ -144,9 +149,32 @@ def _list_parts(secret: object, name: str | None, parents: tuple[int, ...]) -> I
         text = value if isinstance(value, str) else str(value)
         yield text, name
         yield from ((password, None) for password in _list_passwords(text))
-        if text.lstrip().startswith(("{", "[")):
-            with contextlib.suppress(ValueError):
-                yield from _list_parts(json.loads(text), name, parents)
+        if (parsed := _parse_members(text)) is not None:
+            yield from _list_parts(parsed, name, parents)
+        else:
+            # `pprint` splits a private key into its lines.
+            yield from ((line, name) for line in text.splitlines() if len(line.strip()) >= _MIN_UNIQUE_LENGTH)
+
+
+def _parse_members(text: str) -> object:
+    """Returns None unless the string is an object or a list in JSON."""
+    with contextlib.suppress(ValueError):
+        return json.loads(text) if text.lstrip().startswith(("{", "[")) else None
+    return None
+
+
+def list_secret_strings(secret: object) -> list[str]:
+    """Lists a masked string itself, and the members with a secret's name. Those of a database's include its host."""
+    whole = _reveal(secret)
+    members = _read_members(_parse_members(whole) if isinstance(whole, str) else whole) or {}
+
+    named = [_reveal(member) for name, member in members.items() if is_secret_name(str(name))]
+    strings = [value.strip() for value in (whole, *named) if isinstance(value, str)]
+    return [value for value in strings if len(value) >= _MIN_SECRET_LENGTH]
+
+
+def _reveal(secret: Any) -> object:
+    return secret.get_secret_value() if _is_wrapped(secret) else secret
 
 
 def _is_wrapped(secret: object) -> bool:
@@ -169,5 +197,8 @@ def _read_members(secret: Any) -> Mapping[Any, object] | None:
 
 def _list_passwords(address: str) -> Iterator[str]:
     for match in (_URL_PASSWORD.match(address), _DSN_PASSWORD.search(address)):
-        for password in filter(None, match.groups() if match else ()):
+        written = match.groups() if match else ()
+        # Only libpq allows these separators in a bare password.
+        shortened = [re.split("[;&]", bare)[0] for bare in written[2:] if bare]
+        for password in filter(None, (*written, *shortened)):
             yield from (password, unquote(password), re.sub(r"\\(.)", r"\1", password))

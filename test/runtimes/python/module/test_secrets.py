@@ -1,8 +1,11 @@
 """Random passwords in each supported quoting, and the errors of threads."""
 
 import json
+import os
 import random
 import string
+import subprocess
+import sys
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
@@ -11,7 +14,7 @@ from urllib.parse import quote, quote_plus
 
 import pytest
 from custom_resource_kit import Handler, Request
-from custom_resource_kit._secrets import _mask_credentials, mask_secrets, register_secret
+from custom_resource_kit._secrets import _mask_credentials, list_secret_strings, mask_secrets, register_secret
 from custom_resource_kit.testing import DeploymentFailed, LocalResource
 from pymysql.converters import escape_string
 
@@ -146,6 +149,15 @@ class Address(NamedTuple):
         ("elm-1", "a elm-1", "a ***"),
         ("mysql://bob:elm%402@db/shop", "bob elm@2 shop", "bob *** shop"),
         (r"host=db password='elm \'3' user=bob", "bob elm '3", "bob ***"),
+        ("user=bob password=el;m-8 host=db", "el;m-8", "***"),
+        ("Uid=bob;Pwd={elm;9};Server=db", "elm;9", "***"),
+        ("jdbc:mysql://db?password=elm-0&user=bob", "elm-0", "***"),
+        (4713, '{"a": [1, 4713], "b": "x: 4713"}', '{"a": [1, "***"], "b": "x: ***"}'),
+        ('{\n  "port":5439,\n  "ssl":true\n}', '{"ms": 5439, "a": true}', '{"ms": 5439, "a": true}'),
+        ({"engine": "postgres"}, "LINE 1: ...FROM posts", "LINE 1: ...FROM posts"),
+        ("walnut-ferry", '{"a": "LINE 1: ...\\"x\\" waln...", "b": 1}', '{"a": "LINE 1: ***", "b": 1}'),
+        ({"token_type": "Bearer", "keyVersion": 2027}, "Bearer 2027", "Bearer 2027"),
+        ("BEGIN\nMIIEvQIBADANBgkqhkiG9w0\nEND", "MIIEvQIBADANBgkqhkiG9w0", "***"),
         ({"db": Login("elm-4")}, "elm-4", "***"),
         (Address("mariadb", "elm-5"), "mariadb elm-5", "mariadb ***"),
         ({"github": "walnut-ferry-7310"}, "walnut-ferry-7310", "***"),
@@ -173,3 +185,26 @@ def test_a_secret_may_contain_itself_and_a_client() -> None:
     register_secret(login)
 
     assert mask_secrets("elm-6") == "***"
+
+
+def test_a_formatter_may_return_a_dict() -> None:
+    code = """
+import logging
+from custom_resource_kit._secrets import register_secret
+register_secret("elm-7")
+handler = logging.Handler()
+handler.formatter = type("Formatter", (), {"format": lambda _self, _record: {"sent": 1}})()
+print(handler.format(logging.makeLogRecord({})), "elm-7")
+"""
+    environment = {**os.environ, "AWS_LAMBDA_RUNTIME_API": "unused"}
+
+    assert subprocess.check_output([sys.executable, "-c", code], env=environment, text=True) == "{'sent': 1} ***\n"
+
+
+def test_the_password_of_a_dataclass_with_slots_makes_an_output_secret() -> None:
+    @dataclass(slots=True)
+    class Account:
+        host: str
+        password: str
+
+    assert list_secret_strings(Account("example", "elm-9")) == ["elm-9"]

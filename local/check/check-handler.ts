@@ -1,7 +1,7 @@
 /** `checkHandler` checks a handler in the current process against the rules in rule-book.ts. */
 import { getErrorMessage, isRecord } from '../shared/json';
 import { CheckResult } from './model/result';
-import { RuleName } from './model/rule-book';
+import { RuleName, WITHOUT_MARK } from './model/rule-book';
 import { Example } from './model/subject';
 import { AFTER_REJECTION } from './play/clean-up';
 import { formatResult } from './report/report';
@@ -143,8 +143,11 @@ export async function checkHandler<P extends object>(
   if (result.verdict !== 'no-bug') throw Object.defineProperty(new Error(report), 'result', { value: result });
 
   // A missing `read` hides nothing that the other reasons do not mention.
-  const isNews = ({ rule }: { readonly rule: RuleName }): boolean =>
-    !(rule in skip) && rule !== 'read' && !(rule === 'late-delete' && 'ownership' in skip);
+  const isNews = ({ rule, reason }: CheckResult['skipped'][number]): boolean =>
+    !(rule in skip) &&
+    rule !== 'read' &&
+    !(rule === 'late-delete' && 'ownership' in skip) &&
+    reason !== WITHOUT_MARK.message;
   // Most correct handlers reject a taken name, and would print a report in every run.
   const mayHaveLeft = result.caveat !== undefined && result.caveat !== AFTER_REJECTION;
   if (result.warnings.length > 0 || mayHaveLeft || result.skipped.some(isNews)) onReport(report);
@@ -162,7 +165,7 @@ function validate<P extends object>(options: CheckHandlerOptions<P>): CheckHandl
   if (typeof (given.allowAwsCredentials ?? false) !== 'boolean') reject('allowAwsCredentials must be true or false.');
   if (!Array.isArray(ignore)) reject('ignore must be a list of names.');
 
-  if (!isRecord(skip)) reject("skip must map rules to reasons, as in { ownership: 'the service has no tags' }.");
+  if (!isRecord(skip)) reject("skip must map rules to reasons, as in { delete: 'the thing is a setting' }.");
   for (const [rule, reason] of Object.entries(skip)) {
     const problem = findSkipProblem(rule, reason);
     if (problem !== undefined) reject(`skip ${problem}.`);

@@ -37,6 +37,13 @@ const PHRASES: Readonly<Record<string, Readonly<Partial<Record<HandlerApi, strin
     custom_resource_kit: 'Store `request.owner`, and test it with `request.owns`',
     plain: "Build it from the stack's ID without its final UUID, and the logical ID",
   },
+  'do without a mark': {
+    defineHandler: 'use `defineNamedHandler` with `hasMark: false`',
+    custom_resource_kit: 'use `NamedHandler` with `has_mark=False`',
+    plain: 'fail a Create whose name is taken, and opt out of "ownership"',
+    defineNamedHandler: 'set `hasMark: false`',
+    NamedHandler: 'pass `has_mark=False`',
+  },
   'a token': {
     defineHandler: "the request's idempotencyToken",
     custom_resource_kit: '`request.idempotency_token`',
@@ -65,15 +72,20 @@ const PHRASES: Readonly<Record<string, Readonly<Partial<Record<HandlerApi, strin
     defineNamedHandler: '`owner` or `shortOwner`',
     NamedHandler: '`request.owner` or `request.short_owner`',
   },
+  'return pending': {
+    defineNamedHandler: 'return `{ pending }`',
+    NamedHandler: 'return `Result(pending=…)`',
+  },
   nothing: { defineNamedHandler: 'undefined', NamedHandler: 'None' },
   replaceOn: { defineNamedHandler: 'replaceOn', NamedHandler: '`replace_on`' },
 };
 
 const CREATE_IF_MISSING = 'In `apply`, create the thing exactly if `find` has returned {nothing}.';
 const FIND_MISSING = 'In `find`, return {nothing} if the thing does not exist.';
-const FIND_ANY = 'In `find`, return the thing whoever owns it, with the mark that is stored on it.';
+const FIND_ANY = 'In `find`, return the thing whoever owns it, with any mark that is stored on it.';
 const ONE_THING = 'In `find`, `apply` and `delete`, name the thing by all properties in {replaceOn}, and by no others.';
 const DELETE_ALL = `In \`delete\`, remove everything that \`apply\` has created. ${FIND_MISSING}`;
+const AWAIT_DELETION = 'If the thing takes time to disappear, {return pending} from `delete`, and wait in `poll`.';
 
 /** The runtime of a named handler chooses IDs and tests marks, so the same harm has other fixes. */
 const NAMED_FIXES: Readonly<Partial<Record<Cause, string>>> = {
@@ -89,7 +101,7 @@ const NAMED_FIXES: Readonly<Partial<Record<Cause, string>>> = {
   'retry-fails': CREATE_IF_MISSING,
   'unnoticed-loss': CREATE_IF_MISSING,
   'second-owner': FIND_ANY,
-  'kept-by-delete': `${DELETE_ALL} If things are meant to stay, skip this rule.`,
+  'kept-by-delete': `${DELETE_ALL} ${AWAIT_DELETION} If things are meant to stay, skip this rule.`,
   'missed-after-update': ONE_THING,
   'created-twice': CREATE_IF_MISSING,
 };

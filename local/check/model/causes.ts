@@ -24,6 +24,7 @@ export const CAUSES = {
     harm: 'loses data',
     title: 'A Create fails because the thing exists, and its rollback then deletes that thing.',
   },
+  unfound: { harm: 'loses data', title: '`find` does not return the thing that `apply` has created.' },
   unmarked: { harm: 'gets a stack stuck', title: '`apply` does not leave an ownership mark that `find` shows.' },
   'no-response': {
     harm: 'gets a stack stuck',

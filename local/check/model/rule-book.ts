@@ -2,6 +2,7 @@
 import { Cause } from './causes';
 
 const MARK = 'Put an ownership mark on the thing, in a tag or a comment. {build the mark}';
+export const IF_NO_PLACE = 'If the thing has a name but no place for a mark, {do without a mark}.';
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cfn-lambda-function-code-cfnresponsemodule.html */
 export const LOG_STREAM = /^\d{4}\/\d\d\/\d\d\/.*\[.+\][0-9a-f]{32}$/;
@@ -10,7 +11,7 @@ export const LOG_STREAM_ID =
   "by a Delete. Respond with the thing's name or ID instead. If you use AWS's response module, pass it as the fifth " +
   'argument of `send`.';
 
-export const SECOND_OWNER_FIX = `${MARK}. Fail a Create or Update, and skip a Delete, if the thing has another mark or none.`;
+export const SECOND_OWNER_FIX = `${MARK}. Fail a Create or Update, and skip a Delete, if the thing has another mark or none. ${IF_NO_PLACE}`;
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/crpg-ref-responses.html */
 export const RESPONSE_FIX =
@@ -61,8 +62,8 @@ export const RULES = {
   'repeated-create': {
     statement: 'A Create that is delivered twice yields one thing.',
     fix:
-      '{On Create}, first look for a thing that this resource has already created, by a name or an ownership mark, and ' +
-      'return its ID. If the service accepts a client token, you can pass {a token} instead.',
+      '{On Create}, first look for a thing that this resource has already created, by its ownership mark, and ' +
+      `return its ID. If the service accepts a client token, you can pass {a token} instead. ${IF_NO_PLACE}`,
   },
   'cancelled-create': {
     statement: 'The Delete after a cancelled Create succeeds, and deletes nothing of another resource.',
@@ -70,13 +71,13 @@ export const RULES = {
   },
   'interrupted-create': {
     statement: 'An interrupted Create can be retried, and orphans nothing.',
-    fix: `${MARK}. {On Create}, first look for a thing with this mark, and use it instead of creating another.`,
+    fix: `${MARK}. {On Create}, first look for a thing with this mark, and use it instead of creating another. ${IF_NO_PLACE}`,
   },
   'recreated-stack': {
     statement: 'An interrupted Create can be retried in a stack that was deleted and created again.',
     fix:
       'After a failed first deployment, the stack gets a new ID, which the ownership mark must survive. ' +
-      '{build the mark}. {On Create}, adopt a thing with this mark.',
+      `{build the mark}. {On Create}, adopt a thing with this mark. ${IF_NO_PLACE}`,
   },
   ownership: {
     statement: "A resource never takes over another resource's thing.",
@@ -124,6 +125,9 @@ export class Inconclusive extends Error {
     super(reason);
   }
 }
+
+/** Skips a rule that a handler without marks could pass only by taking over, or sparing, whatever thing has the name. */
+export const WITHOUT_MARK = new Inconclusive('Without a mark, nothing shows which resource has created a thing.');
 
 /** One run of a rule's scenario. A run that fails does not keep the others from running. */
 export interface Run {

@@ -4,18 +4,22 @@
  */
 import type { CheckContext } from './context';
 import type { Result, Scenario } from './scenario';
-import { MARK_NOT_SHOWN } from '../../../lambda/shared/phrases';
-import { Inconclusive, Violation } from '../model/rule-book';
+import { MARK_NOT_SHOWN, THING_NOT_SHOWN } from '../../../lambda/shared/phrases';
+import { IF_NO_PLACE, Inconclusive, Violation } from '../model/rule-book';
 import { quote, Thing } from '../model/subject';
 import { describeExample } from '../values/example-values';
 
 export const NEEDS_MARK = new Inconclusive('They need a thing that has its ownership mark.', 'fix the mark');
+export const NEEDS_FIND = new Inconclusive('They need a thing that `find` returns.', 'fix `find`');
 
 const STAYS_UNMARKED = 'The runtime deletes no thing whose mark `find` does not show.';
 
 const UNSEEN_FIX =
   'In `apply`, store {the mark} on the thing. If it is there, let `find` return the thing with that value as `mark`. ' +
-  'Do not hide an error of `find`.';
+  `Do not hide an error of \`find\`. ${IF_NO_PLACE}`;
+const UNFOUND_FIX =
+  'In `find`, look the thing up as `apply` names it, and do not hide an error. If the service needs more time to show ' +
+  'it, increase the timeout.';
 const LOST_FIX =
   'In `apply`, keep {the mark} on a thing that was found. If a call overwrites the whole thing, pass the mark again.';
 
@@ -30,11 +34,22 @@ export async function expectMarked({ findings }: CheckContext, scenario: Scenari
   const problem =
     "After `apply`, `find` does not show this resource's mark, so the runtime cannot change or delete the thing.";
   findings.addViolation('create', new Violation('unmarked', problem, [...scenario.steps], UNSEEN_FIX));
-  findings.addLeftover(
-    created.ok ? quote(created) : `The thing of ${describeExample(created.example)}`,
-    STAYS_UNMARKED,
-  );
+  findings.addLeftover(nameThing(created), STAYS_UNMARKED);
   throw NEEDS_MARK;
+}
+
+/**
+ * The same for a handler without marks. Its runtime would take every name for free, and skip every Delete.
+ *
+ * An Update is no second chance here, because it would call `apply` as if to create the thing.
+ */
+export function expectFound({ findings }: CheckContext, scenario: Scenario, created: Result): void {
+  if (!scenario.hasLogged(THING_NOT_SHOWN)) return;
+
+  const problem = 'After `apply`, `find` does not return the thing, so a Create can take over any thing with its name.';
+  findings.addViolation('create', new Violation('unfound', problem, [...scenario.steps], UNFOUND_FIX));
+  findings.addLeftover(nameThing(created), 'The runtime deletes only what `find` returns.');
+  throw NEEDS_FIND;
 }
 
 /** Reports a thing that the scenario has created, and whose Delete the runtime has skipped. */
@@ -43,4 +58,8 @@ export function noteLostMark({ findings }: CheckContext, steps: readonly string[
   const rule = findings.playing === 'create' ? 'update' : findings.playing;
   findings.addViolation(rule, new Violation('unmarked', problem, [...steps], LOST_FIX));
   findings.addLeftover(quote(thing), STAYS_UNMARKED);
+}
+
+function nameThing(created: Result): string {
+  return created.ok ? quote(created) : `The thing of ${describeExample(created.example)}`;
 }

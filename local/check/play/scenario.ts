@@ -4,7 +4,7 @@ import { AFTER_REJECTION, CleanUp, Entry, Failure, Suspect } from './clean-up';
 import { FailedRequest, CheckContext } from './context';
 import { noteLostMark } from './marks';
 import { generateId, getOwner, inNewStack } from './stacks';
-import { DELETE_SKIPPED, THROWN_AT } from '../../../lambda/shared/phrases';
+import { DELETE_SKIPPED, MAY_BE_LEFT_OVER, THROWN_AT } from '../../../lambda/shared/phrases';
 import { stripIdSuffix } from '../../../src/wire';
 import { UnsentRequest } from '../../cloudformation/protocol/request';
 import { getErrorMessage } from '../../shared/json';
@@ -224,12 +224,18 @@ export class Scenario {
     return this.look(thing, existence).then((found) => found !== undefined, noop);
   }
 
-  /** Beside another owner's thing, a correct handler rejects the request, so one line covers all such failures. */
+  /**
+   * Beside another owner's thing, a correct handler rejects the request, so one line covers all such failures. A named
+   * handler without marks rejects even its own thing, before it has changed anything.
+   */
   private noteFailure(request: Failure['request'], { resource, example }: Thing, { outcome }: Reply): void {
     const isRival = ({ thing, isLive, isOurs }: Entry): boolean =>
       isLive && isOurs && getOwner(thing.resource) !== getOwner(resource);
     if (outcome.ok || lacksProof(outcome.reason)) return;
-    if ([...this.things.values()].some(isRival)) this.context.findings.addCaveat(AFTER_REJECTION);
+
+    const { findings } = this.context;
+    if (outcome.reason.includes(MAY_BE_LEFT_OVER)) findings.lacksMark = true;
+    else if ([...this.things.values()].some(isRival)) findings.addCaveat(AFTER_REJECTION);
     else this.failures.push({ request, resource, example, physicalId: outcome.physicalId });
   }
 

@@ -8,7 +8,7 @@ import { attempt, Ending, recordEnding, tryOptionalStep } from './attempt';
 import { STAYS } from './clean-up';
 import { CheckContext, Visibility } from './context';
 import { ExistingThings, getUnusedId } from './existing';
-import { expectMarked, NEEDS_MARK } from './marks';
+import { expectFound, expectMarked, NEEDS_FIND, NEEDS_MARK } from './marks';
 import { noteMissingOutputs } from './missing-outputs';
 import { play, Result, Scenario } from './scenario';
 import { inNewStack, inOtherStack } from './stacks';
@@ -72,7 +72,7 @@ export async function takeSurvey(start: Omit<Survey, 'skipReason'>): Promise<Sur
 
     endings.set(example, ending);
     // A thing that stays would make the next Create fail, too.
-    if (everCreated.has(example) || ending === NEEDS_MARK || isStop(ending)) break;
+    if (everCreated.has(example) || ending === NEEDS_MARK || ending === NEEDS_FIND || isStop(ending)) break;
   }
 
   const [first, ...others] = baselines.keys();
@@ -82,6 +82,7 @@ export async function takeSurvey(start: Omit<Survey, 'skipReason'>): Promise<Sur
   });
 
   if (findings.hasCause('unmarked')) return NEEDS_MARK;
+  if (findings.hasCause('unfound')) return NEEDS_FIND;
 
   const stopped = reasons.find(isStop);
   const [obstacle] = reasons;
@@ -227,6 +228,7 @@ async function createFirst(turn: Turn, scenario: Scenario): Promise<Result> {
   const created = await scenario.create(turn.example);
   if (created.ok) turn.everCreated.add(turn.example);
   if (created.ok && turn.example === turn.examples[0]) noteMissingOutputs(turn, scenario, created);
+  expectFound(turn, scenario, created);
   await expectMarked(turn, scenario, created);
   await turn.existing.claim(scenario, created);
   if (created.ok) return created;

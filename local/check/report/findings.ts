@@ -1,6 +1,6 @@
 /** Collects what the check finds. */
 import { decideVerdict } from './verdict';
-import { CALLING_FIND, MARK_NOT_SHOWN, MISSING_AWAIT, RECEIVED } from '../../../lambda/shared/phrases';
+import { CALLING_FIND, MARK_NOT_SHOWN, MISSING_AWAIT, RECEIVED, THING_NOT_SHOWN } from '../../../lambda/shared/phrases';
 import { isRecord } from '../../shared/json';
 import { hasLogged } from '../failures/logged-error';
 import { Blocked } from '../failures/obstacles';
@@ -25,6 +25,8 @@ interface Breach extends Pick<Violation, 'cause' | 'message' | 'steps'> {
 export class Findings {
   /** Whether the handler has logged as this package's runtime does. Only that runtime watches promises. */
   public usesRuntime = false;
+  /** Whether a named handler has rejected a taken name as only one without marks does. */
+  public lacksMark = false;
   /** The rule whose scenario is being played. */
   public playing: RuleName = 'create';
   public readonly values: ShownValues;
@@ -181,7 +183,7 @@ export class Findings {
   /** Learns from a request's logs what the handler is written with. */
   recognizeApi(logs: readonly unknown[]): void {
     this.usesRuntime ||= logs.filter(isRecord).some((entry) => entry.message === RECEIVED && 'RequestType' in entry);
-    this.logsAsNamed ||= [CALLING_FIND, MARK_NOT_SHOWN].some((phrase) => hasLogged(logs, phrase));
+    this.logsAsNamed ||= [CALLING_FIND, MARK_NOT_SHOWN, THING_NOT_SHOWN].some((phrase) => hasLogged(logs, phrase));
   }
 
   /** Looks for the runtime's warning of a missing `await`, and returns whether there is one. */

@@ -3,7 +3,7 @@
  * because equal IDs alone do not show that two resources share a thing.
  */
 import { Change, listChanges } from './changes';
-import { Run, Runs, SECOND_OWNER_FIX } from '../model/rule-book';
+import { Run, Runs, SECOND_OWNER_FIX, WITHOUT_MARK } from '../model/rule-book';
 import { quote, Resource, Thing } from '../model/subject';
 import { play, Scenario } from '../play/scenario';
 import { inOtherAccount, inOtherStack } from '../play/stacks';
@@ -79,6 +79,7 @@ async function checkRejectedCreate(survey: Survey): Promise<void> {
 
 /** A Delete is delivered again, or a stack is deleted long after its thing was deleted manually. */
 export async function checkLateDelete(survey: Survey): Promise<void> {
+  if (survey.findings.lacksMark) throw WITHOUT_MARK;
   if (survey.skipReason !== undefined) throw survey.skipReason;
   const [example] = survey.examples;
   await play(survey, async (scenario) => {

@@ -1,6 +1,8 @@
 /** The scenarios in which a request is repeated, cancelled or retried. They use the first example. */
 import { expectKept } from './owners';
 import { isDefaultId } from '../../../src/wire/default-id';
+import { isNameTaken } from '../failures/obstacles';
+import { WITHOUT_MARK } from '../model/rule-book';
 import { quote, Thing } from '../model/subject';
 import { play, Result, Scenario } from '../play/scenario';
 import { generateId, inNewStack, inOtherStack } from '../play/stacks';
@@ -22,6 +24,7 @@ export async function checkRepeatedCreate(survey: Survey): Promise<void> {
     const second = await scenario.redeliver(first);
 
     if (!second.ok) {
+      await excuseTakenName(survey, scenario, first, second);
       scenario.fail('retry-fails', 'The second delivery failed. If its response arrives first, the deployment fails.');
     }
     if ((await scenario.exists(first)) === false) {
@@ -84,21 +87,40 @@ export async function checkRecreatedStack(survey: Survey): Promise<void> {
 }
 
 async function interruptAndRetry(
-  { examples: [example] }: Survey,
+  survey: Survey,
   scenario: Scenario,
   note: string,
   resource: Thing['resource'],
 ): Promise<readonly [Result, Result]> {
+  const [example] = survey.examples;
   const lost = await scenario.given(example, 'its response is lost');
   await scenario.delete({ ...lost, physicalId: generateId(lost.resource) }, 'rollback, with a generated ID');
   const retried = await scenario.create(example, note, resource);
   if (!retried.ok) {
+    await excuseTakenName(survey, scenario, lost, retried);
     scenario.fail('retry-fails', 'The retry failed, and so does every deployment until the thing is deleted manually.');
   }
   if ((await scenario.exists(retried)) === false) {
     scenario.fail('retry-fails', `The thing ${quote(retried)} does not exist.`);
   }
   return [lost, retried];
+}
+
+/** @throws Inconclusive if the handler has no mark by which it could have recognized its thing */
+async function excuseTakenName(survey: Survey, scenario: Scenario, existing: Thing, failed: Result): Promise<void> {
+  if (survey.findings.lacksMark) throw WITHOUT_MARK;
+
+  // Once `ownership` is opted out, a handler that takes the thing over passes. So must one that rejects it.
+  if (!survey.sharesThings || !isNameTaken(failed.reason ?? '')) return;
+
+  const isKept = await scenario.exists(existing);
+  if (isKept === undefined) throw WITHOUT_MARK;
+  if (!isKept) return;
+
+  // A handler that spares the thing has a mark.
+  const rival = { ...existing, resource: inOtherStack(existing.resource) };
+  await scenario.delete(rival, 'in another stack, to see whether the thing has a mark');
+  if (!(await scenario.exists(existing))) throw WITHOUT_MARK;
 }
 
 /** Two IDs may name one thing, so a thing is orphaned only if it outlives the one that CloudFormation deletes. */

@@ -29,7 +29,7 @@ export function parseRules(options: ReadOptions) {
 
 function parseSkip(args: readonly string[]): Readonly<Record<string, string>> {
   if (args.some((arg) => !arg.includes('='))) {
-    throw new UsageError(`--skip requires a reason, as in --skip ownership='the service has no tags'.`, 'check');
+    throw new UsageError(`--skip requires a reason, as in --skip delete='the thing is a setting'.`, 'check');
   }
 
   const skip = parsePairs('skip', args, /^[a-z-]+$/, 'lowercase letters and hyphens');

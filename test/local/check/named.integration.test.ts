@@ -175,3 +175,45 @@ test('a rejected change passes in a separate check that opts out of update', asy
     verdict: 'no-bug',
   });
 });
+
+test('a find that is slow to show a new thing is no bug', async () => {
+  const showsAt = new Map<string, number>();
+  const handler = defineNamedHandler({
+    replaceOn: ['zone', 'name'],
+    find: async ({ properties }) => {
+      const record = records.get(toKey(properties));
+      return record && Date.now() >= (showsAt.get(toKey(properties)) ?? 0) ? { mark: record.comment } : undefined;
+    },
+    apply: async ({ properties, owner }, found) => {
+      if (!found && records.has(toKey(properties))) throw new Error('The record already exists.');
+      if (!found) showsAt.set(toKey(properties), Date.now() + 50);
+      records.set(toKey(properties), { value: properties.value, comment: owner });
+    },
+    delete: async ({ properties }) => records.delete(toKey(properties)),
+  });
+
+  expect(await check(handler, { examples: RECORDS })).toMatchObject(PASSED);
+  expect(records.size).toBe(0);
+});
+
+test('a handler whose things take time to disappear is told to return pending, and passes once it does', async () => {
+  const createHandler = (waits: boolean) =>
+    defineNamedHandler({
+      replaceOn: ['zone', 'name'],
+      find: async ({ properties }) => {
+        const record = records.get(toKey(properties));
+        return record && { mark: record.comment };
+      },
+      apply: async ({ properties, owner }) =>
+        void records.set(toKey(properties), { value: properties.value, comment: owner }),
+      // The service finishes a deletion by the time of the first poll.
+      delete: async () => (waits ? { pending: 'deleting' } : undefined),
+      poll: async ({ properties }) => void records.delete(toKey(properties)),
+    });
+
+  const { findings } = await check(createHandler(false), { examples: RECORDS, observe });
+  records.clear();
+
+  expect(findings).toMatchObject([{ fix: expect.stringContaining('return `{ pending }` from `delete`') }]);
+  expect(await check(createHandler(true), { examples: RECORDS, observe })).toMatchObject(PASSED);
+});

@@ -46,6 +46,29 @@ def delete(request, found):
         locate(request).unlink()
 `;
 
+const WITHOUT_MARK = `
+import os
+from pathlib import Path
+from custom_resource_kit import NamedHandler
+
+handler = NamedHandler(replace_on=["name"], has_mark=False)
+
+def locate(request):
+    return Path(os.environ["FOLDER"], request.properties["name"])
+
+@handler.find
+def find(request):
+    return locate(request) if os.environ["BUG"] != "finds nothing" and locate(request).exists() else None
+
+@handler.apply
+def apply(request, found):
+    locate(request).write_text(request.properties["text"])
+
+@handler.delete
+def delete(request, found):
+    found.unlink()
+`;
+
 const FOREIGN = /@handler\.(?:read|create|update)|`read`|owns|checkpoint|replaceOn|shortOwner|undefined|[{]\w/;
 
 let file: string;
@@ -96,3 +119,27 @@ test.each([
   },
   110_000,
 );
+
+describe('with has_mark=False', () => {
+  const checkUnmarked = async (bug: string) => {
+    const unmarked = writeFiles({ 'code/note.py': WITHOUT_MARK });
+    const { stdout } = await runCli([
+      ...['check', unmarked, '--json', ...options, '--observe', 'cat "$FOLDER/$PHYSICAL_ID"', '--env', `BUG=${bug}`],
+      ...['--example={"name":"todo","text":"a"}', '--example={"text":"b"}', '--example={"name":"done"}'],
+    ]);
+    return records(stdout);
+  };
+
+  test('a sound handler passes without an opt-out, and leaves nothing', async () => {
+    const passed = expect.arrayContaining(['update', 'rollback', 'cancelled-create', 'ownership']);
+
+    expect(await checkUnmarked('none')).toMatchObject([{ verdict: 'no-bug', passed, warnings: [] }]);
+    expect(readdirSync(folder)).toEqual([]);
+  }, 240_000);
+
+  test('one that would take over every thing fails, because its find shows none', async () => {
+    const findings = [{ fix: expect.stringContaining('In `find`, look the thing up as `apply` names it') }];
+
+    expect(await checkUnmarked('finds nothing')).toMatchObject([{ verdict: 'bug', findings }]);
+  }, 240_000);
+});

@@ -1,7 +1,14 @@
 /** The messages about a named thing. python/custom_resource_kit/_named_reasons.py has the same ones. */
 import type { Target } from './calls';
 import type { MarkKind } from './marks';
-import { DELETE_SKIPPED, HAS_NO_MARK, IN_A_ROLLBACK, MARK_NOT_SHOWN } from '../../../shared/phrases';
+import {
+  DELETE_SKIPPED,
+  HAS_NO_MARK,
+  IN_A_ROLLBACK,
+  MARK_NOT_SHOWN,
+  MAY_BE_LEFT_OVER,
+  THING_NOT_SHOWN,
+} from '../../../shared/phrases';
 
 /** A thing that a Create or an Update must not change. */
 export interface Obstacle {
@@ -34,7 +41,7 @@ export function describeTakenName({ name, kind, mark, changed }: Obstacle): stri
 export function describeTakenNameWithoutMark(name: string): string {
   return (
     `"${name}" already exists. ${UNCHANGED} Choose another name. If you have renamed the construct, keep its logical ` +
-    'ID. If a failed deployment has left the thing, delete it yourself.'
+    `ID. ${MAY_BE_LEFT_OVER}`
   );
 }
 
@@ -92,7 +99,7 @@ export function describeOverwrittenMark(name: string, mark: string | undefined):
 
 /** `apply` has succeeded for a thing without a mark. */
 export function describeHiddenThing(name: string, cause = 'Match names in find as the service does.'): string {
-  return `find does not return "${name}" after apply. ${cause}`;
+  return `${THING_NOT_SHOWN} "${name}" after apply. ${cause}`;
 }
 
 export function describeVanishedThing(name: string): string {

@@ -1,4 +1,5 @@
 /** Lambda's side of one deployment: it runs the requests, with the real responder, and lets the step's faults strike. */
+import { clock } from './clock';
 import type { Environment, Surroundings } from './handlers';
 import type { Call, Reply, Service } from './service';
 import type { Fault, Step, Story } from './story';
@@ -12,6 +13,8 @@ export const US = 'the resource';
 export const STRANGER = 'a stranger';
 /** Begins the logical ID of a resource that is deployed beside it, and that fails to cancel it. */
 export const BESIDE = 'Beside';
+
+const POLL_INTERVAL_MS = 5_000;
 
 /** The function of one version of the code. */
 export interface Provider {
@@ -40,6 +43,8 @@ export class Deployment {
   readonly struck: { readonly kind: Fault['kind']; readonly isFirst: boolean }[] = [];
   /** Whether that first request has succeeded, in time for CloudFormation. */
   hasSucceeded = false;
+  /** Whether `find` has missed a thing in a later request. */
+  hasLateMiss = false;
 
   #calls = 0;
   #queue: Promise<unknown> = Promise.resolve();
@@ -125,12 +130,16 @@ export class Deployment {
     this.trace.push(`  ${Status} ${PhysicalResourceId} ${Reason}`);
     // CloudFormation shows no reason of a request that it has cancelled.
     if (!(isFirst && this.#paused)) this.reports.push(Reason);
+
+    // A Delete does not wait, so its handler must (docs/internals/check.md). The user waits if a reason asks for it.
+    if (request.RequestType === 'Delete' || Reason.includes('still being deleted')) this.service.finishDeletions();
     return response;
   }
 
   /** A killed process runs on in this one, but reaches nothing. */
   #createInvoke(provider: Provider, isFirst: boolean): Invoke {
     return async (event, put) => {
+      if ('Poll' in event) clock.wait(POLL_INTERVAL_MS);
       const environment = (this.story.isCold ? undefined : provider.idle) ?? provider.start();
       provider.idle = undefined;
       let restarted: Environment | undefined;
@@ -160,6 +169,8 @@ export class Deployment {
     const kinds = this.#drawFaults(isFirst);
     this.trace.push(`    ${call.action} ${call.zone}/${call.name} ${kinds.map((kind) => `[${kind}]`).join(' ')}`);
 
+    // A request that is killed, or cannot call `find`, has no way to wait for a deletion.
+    if (kinds.length > 0) this.service.finishDeletions();
     if (kinds.includes('second delivery')) await this.#deliverAgain();
     if (kinds.includes('cancel')) await this.#cancel();
     if (kinds.includes('race')) this.service.add(call, STRANGER, '');
@@ -167,6 +178,7 @@ export class Deployment {
     if (kinds.includes('throws') || kinds.includes('outage')) throw new Error('The service is unavailable.');
 
     const reply = this.service.serve(US, call);
+    this.hasLateMiss ||= !isFirst && call.action === 'find' && reply === null && this.service.find(call) !== undefined;
     if (kinds.includes('kill after its effect')) kill();
     if (kinds.includes('loses its reply')) throw new Error('The connection was reset.');
     return call.action === 'poll' && isFirst && this.step.isNeverReady ? false : reply;

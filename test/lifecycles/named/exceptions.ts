@@ -5,6 +5,8 @@ export const CEILINGS = {
   // Accepted: a stuck stack.
   // A fault strikes the rollback or the deletion, which succeeds when it is tried again.
   'stuck-during-fault': 194,
+  // The same if `find` still misses a thing, because no request has waited for it.
+  'stuck-during-lag': 3,
   // The thing under the resource's name has lost its mark, or is another thing.
   'stuck-without-mark': 72,
   // After a switch and an edit of `replaceOn`, a rename fails, and its rollback reaches a new execution environment. Both
@@ -50,6 +52,28 @@ export const CEILINGS = {
   'reverse-after-edit': 72,
 };
 
+/** Without a mark, the first two are the only ways to change another owner's thing, or to delete the current one. */
+export const CEILINGS_WITHOUT_MARK = {
+  ...CEILINGS,
+  // The resource's thing was deleted by hand, and another thing has taken its name.
+  'lost-name-reused': 70,
+  // `find` has missed a thing, and `apply` has overwritten it. It is deleted only if that request has succeeded.
+  'lost-overwritten': 20,
+
+  // docs/internals/rollback-requests.md: a reverse Update with the new ID finds the original's name taken.
+  'stuck-reverse-update': 19,
+
+  // These are more frequent. A failure deletes nothing, and nothing is adopted.
+  'orphan-reported': 165,
+  'rejected-unmarked': 215,
+  // After an edit of `replaceOn`, the ID is no longer the name, so an Update in place fails. If the edit is already
+  // deployed, so does a rollback.
+  'rejected-after-edit': 240,
+  'stuck-after-edits': 7,
+  // A rollback restores the hand-written handler, which skips the Delete of a new thing without a mark.
+  'silent-unmarked': 19,
+};
+
 /** Without rollback, CloudFormation holds every physical ID since the last success, and deletes all but the last. */
 export const CEILINGS_WITHOUT_ROLLBACK = {
   // A retry returns to the name of a failed attempt, and its thing gets another physical ID.
@@ -67,4 +91,4 @@ export const CEILINGS_WITHOUT_ROLLBACK = {
   'lost-skipped': 0.1,
 };
 
-export type Exception = keyof typeof CEILINGS | keyof typeof CEILINGS_WITHOUT_ROLLBACK;
+export type Exception = keyof typeof CEILINGS_WITHOUT_MARK | keyof typeof CEILINGS_WITHOUT_ROLLBACK;

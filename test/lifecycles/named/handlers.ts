@@ -2,6 +2,7 @@
 import { cpSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { clock } from './clock';
 import type { Api, Call } from './service';
 import type { Design } from './story';
 import { defineHandler, defineNamedHandler, type Properties, type ResourceRequest } from '../../../lambda/runtime';
@@ -31,10 +32,11 @@ type Request = Pick<ResourceRequest, 'requestType' | 'owner' | 'shortOwner' | 'o
   readonly properties: Partial<Properties>;
 };
 
-function createMethods({ hasShortMark, marksLater, polls }: Design, api: Api) {
+function createMethods({ hasMark, overwrites, hasShortMark, marksLater, polls }: Design, api: Api) {
   const call = async (action: Call['action'], { properties: { zone, name } }: Request, value?: string) =>
     api({ action, zone: String(zone), name: String(name), value });
-  const chooseMark = (request: Request): string => (hasShortMark ? request.shortOwner : request.owner);
+  const markName = hasShortMark ? 'shortOwner' : 'owner';
+  const chooseMark = (request: Request): string => (hasMark ? request[markName] : '');
   const started = polls ? { pending: 'working' } : undefined;
 
   return {
@@ -42,9 +44,10 @@ function createMethods({ hasShortMark, marksLater, polls }: Design, api: Api) {
       const mark = await call('find', request);
       return typeof mark === 'string' ? { mark } : undefined;
     },
-    create: async (request: Request) => call('create', request, marksLater ? '' : chooseMark(request)),
+    create: async (request: Request) =>
+      call(overwrites ? 'put' : 'create', request, marksLater ? '' : chooseMark(request)),
     configure: async (request: Request) => {
-      await call('mark', request, chooseMark(request));
+      if (hasMark) await call('mark', request, chooseMark(request));
       await call('resize', request, String(request.properties.size));
       return started;
     },
@@ -57,6 +60,7 @@ function defineNamed(design: Design, api: Api): DefinedHandler {
   const { find, create, configure, remove, poll } = createMethods(design, api);
   return defineNamedHandler({
     replaceOn: design.replaceOn,
+    hasMark: design.hasMark,
     find,
     apply: async (request, found) => {
       if (found === undefined) await create(request);
@@ -70,7 +74,10 @@ function defineNamed(design: Design, api: Api): DefinedHandler {
 
 /** It tests the mark in each method, and never polls. */
 function defineHandWritten(design: Design, api: Api): DefinedHandler {
-  const { find, create, configure, remove } = createMethods({ ...design, marksLater: false, polls: false }, api);
+  const { find, create, configure, remove } = createMethods(
+    { ...design, hasMark: true, overwrites: false, marksLater: false, polls: false },
+    api,
+  );
   const isOwn = async (request: Request): Promise<boolean> => request.owns((await find(request))?.mark);
 
   return defineHandler({
@@ -103,6 +110,7 @@ export function startTypeScript(design: Design, folder = createFolder()): Enviro
       lastUpdates: new LastUpdates(folder),
       ...(definition && { findDefinition: () => definition }),
       put: async (...sent) => current.put(...sent),
+      sleep: async (ms) => clock.wait(ms),
       write: (line) => {
         const { level, message } = JSON.parse(line);
         if (level === 'warn') current.warn(message);

@@ -1,7 +1,7 @@
 /** Judges one deployment by what the service knows. It reads no physical ID, and decodes no mark. */
 import { US, type Deployment } from './deployment';
 import type { Exception } from './exceptions';
-import type { Place, Service, Thing } from './service';
+import type { Place, Service, Thing, Trespass } from './service';
 import type { Step, Story } from './story';
 import type { Exceptions } from '../../support/tally';
 
@@ -21,6 +21,8 @@ export interface Played {
   readonly now: Held | undefined;
   /** The things before the deployment, and their marks at that time. */
   readonly before: ReadonlyMap<Thing, string>;
+  /** Whether the service had yet to show the result of an earlier call. */
+  readonly wasBehind: boolean;
   /** The failed deployments since the last success or `cdk rollback`. */
   readonly attempts: readonly Step[];
   /** The deployments before those. */
@@ -48,13 +50,35 @@ export function judge(played: Played, exceptions: Exceptions<Exception>): readon
   return rules.flatMap((rule) => rule(played, exceptions) ?? []);
 }
 
-/** The first invariant. It takes no exceptions. */
-function findTrespass({ service }: Played): string | undefined {
-  return service.trespasses[0];
+/** The first invariant. With a mark, it takes no exceptions. */
+function findTrespass(played: Played, exceptions: Exceptions<Exception>): string | undefined {
+  const { service, deployment } = played;
+  // Once `apply` has overwritten a thing, only its success may lead to a deletion.
+  const isAccepted = ({ action, thing }: Trespass): boolean =>
+    exceptions.applyIf('lost-name-reused', isNameReused(played, thing)) ||
+    exceptions.applyIf(
+      'lost-overwritten',
+      service.overwritten.has(thing) && (action !== 'delete' || deployment.hasSucceeded),
+    );
+
+  const first = service.trespasses.find((trespass) => !isAccepted(trespass));
+  return first && `${first.caller} called ${first.action} for the ${first.thing.name} of ${first.thing.creator}`;
 }
 
-/** The second invariant. It takes no exceptions. */
-function findLoss({ service, held, now, hasSucceeded, deployment }: Played): string | undefined {
+/** The second invariant. With a mark, it takes no exceptions. */
+function findLoss(played: Played, exceptions: Exceptions<Exception>): string | undefined {
+  const loss = describeLoss(played);
+  if (loss === undefined) return undefined;
+
+  const { service, step, deployment } = played;
+  const hasOverwritten = [...service.overwritten].some((thing) => service.isSamePlace(thing, step));
+  const isAccepted =
+    exceptions.applyIf('lost-name-reused', isNameReused(played, step)) ||
+    exceptions.applyIf('lost-overwritten', hasOverwritten && deployment.hasSucceeded);
+  return isAccepted ? undefined : loss;
+}
+
+function describeLoss({ service, held, now, hasSucceeded, deployment }: Played): string | undefined {
   if (now === undefined) return undefined;
 
   const isKept = held?.thing !== undefined && service.isSamePlace(held, now);
@@ -62,9 +86,14 @@ function findLoss({ service, held, now, hasSucceeded, deployment }: Played): str
   return hasSucceeded && deployment.hasSucceeded && !now.thing ? 'the new thing is missing' : undefined;
 }
 
+/** Whether the physical ID of a resource without a mark still names this place, although its thing was deleted by hand. */
+function isNameReused({ story, service, held }: Played, place: Place): boolean {
+  return !story.design.hasMark && held !== undefined && held.thing === undefined && service.isSamePlace(held, place);
+}
+
 function findLossWithoutRollback(played: Played, exceptions: Exceptions<Exception>): string | undefined {
   const { story, step, service, held, earlier, attempts } = played;
-  const loss = findLoss(played);
+  const loss = findLoss(played, exceptions);
   if (loss === undefined || attempts.length === 0) return loss;
 
   const isReturnedTo = (place: Place, later: readonly Place[]): boolean => {
@@ -97,6 +126,7 @@ function findRetainedLoss(played: Played, exceptions: Exceptions<Exception>): st
   const isAdopted = !step.retains && !step.removes && service.isSamePlace(lost, step);
   const isInterrupted = deployment.hasStruck('kill', 'kill after its effect', 'cancel');
   const isAccepted =
+    exceptions.applyIf('lost-name-reused', isNameReused(played, lost)) ||
     exceptions.applyIf('adopted-rolled-back', isAdopted && deployment.hasSucceeded) ||
     exceptions.applyIf('adopted-delete-unknown', isAdopted && isInterrupted && !held && story.design.deletesUnknown);
   return isAccepted ? undefined : `the retained ${lost.name} was deleted`;
@@ -110,10 +140,15 @@ function findStuckStack(played: Played, exceptions: Exceptions<Exception>): stri
   const inPlace = held && service.find(held);
   const hasLateFault = deployment.struck.some(({ isFirst }) => !isFirst);
   const isSwitched = story.design.handWrittenId !== undefined;
+  const needsMark = story.design.hasMark || isSwitched;
+  const isReversed = story.variants.rollbackPhysicalId === 'new' && isRename(played) && deployment.hasSucceeded;
   const isAmbiguous = !held?.thing || service.find(step)?.creator === US;
   const isAccepted =
     exceptions.applyIf('stuck-during-fault', hasLateFault && !wasSkipped) ||
-    exceptions.applyIf('stuck-without-mark', inPlace && (inPlace !== held.thing || inPlace.mark === '')) ||
+    exceptions.applyIf('stuck-during-lag', deployment.hasLateMiss && !wasSkipped) ||
+    exceptions.applyIf('stuck-reverse-update', !story.design.hasMark && isReversed) ||
+    exceptions.applyIf('stuck-without-mark', needsMark && inPlace && (inPlace !== held.thing || inPlace.mark === '')) ||
+    exceptions.applyIf('stuck-after-edits', !story.design.hasMark && hasEditedReplaceOn) ||
     exceptions.applyIf('stuck-after-edits', isSwitched && hasEditedReplaceOn && isRename(played) && isAmbiguous);
   return isAccepted ? undefined : 'the stack was stuck';
 }
@@ -135,6 +170,7 @@ function findSilentOrphan(played: Played, exceptions: Exceptions<Exception>): st
 
   const isAcceptedIfNew = (): boolean =>
     exceptions.applyIf('silent-killed', deployment.hasStruck('kill', 'kill after its effect')) ||
+    exceptions.applyIf('silent-unmarked', isSwitched && !story.design.hasMark) ||
     exceptions.applyIf('silent-cancelled', deployment.hasStruck('cancel')) ||
     exceptions.applyIf('silent-skipped', wasSkipped && deployment.hasSucceeded);
   const isAccepted = (thing: Thing): boolean =>
@@ -150,7 +186,10 @@ function findSilentOrphan(played: Played, exceptions: Exceptions<Exception>): st
 function findNeedlessFailure(played: Played, exceptions: Exceptions<Exception>): string | undefined {
   const { story, step, service, deployment, held, before, hasEditedReplaceOn, hasSucceeded } = played;
   const hasCause = deployment.struck.length > 0 || step.siblingFails || (step.isNeverReady && story.design.polls);
-  if (hasSucceeded || hasCause) return undefined;
+  if (hasSucceeded || hasCause || played.wasBehind) return undefined;
+
+  const hasOtherId = !story.design.hasMark && held !== undefined && hasEditedReplaceOn;
+  if (exceptions.applyIf('rejected-after-edit', hasOtherId)) return undefined;
 
   const [thing, mark] = [...before].find(([one]) => service.isSamePlace(one, step)) ?? [];
   const isAccepted = thing

@@ -1,4 +1,5 @@
 /** Plays a story under the simulator's CloudFormation, and has each deployment judged. */
+import { clock } from './clock';
 import { BESIDE, Deployment, US, type Provider } from './deployment';
 import type { Exception } from './exceptions';
 import type { Language } from './handlers';
@@ -11,6 +12,9 @@ import { Exceptions } from '../../support/tally';
 import { SERVICE_TIMEOUT_SECONDS } from '../scenarios/invocations';
 
 const PLAIN_STEP: Step = { name: 'bob', zone: 'east', size: '1', faults: [], resumes: 'after the rollback' };
+
+/** Before the user's next command, unless a step is quick. */
+const USER_PAUSE_MS = 60_000;
 
 const SUCCEEDED = ['CREATE_COMPLETE', 'UPDATE_COMPLETE', 'DELETE_COMPLETE'];
 const STUCK = ['UPDATE_ROLLBACK_FAILED', 'ROLLBACK_FAILED', 'DELETE_FAILED'];
@@ -40,7 +44,7 @@ export class Lifecycle {
     private readonly story: Story,
     private readonly language: Language,
   ) {
-    this.#service = new Service(story.foldsNames);
+    this.#service = new Service(story);
     this.#deployment = new Deployment(story, PLAIN_STEP, this.#service, this.trace);
     this.#design = story.design;
     this.#lastDesign = JSON.stringify(story.design);
@@ -100,8 +104,10 @@ export class Lifecycle {
     const [story, service, { cloud }] = [this.story, this.#service, this.#stack];
     this.trace.push(JSON.stringify({ ...step, replaceOn: design.replaceOn }));
 
-    const start = () => this.language(design);
-    if (step.meddling) await meddle(step.meddling, { service, zone: step.zone, current: this.#held?.thing, start });
+    const start = () => this.language({ ...design, overwrites: false });
+    const world = { service, zone: step.zone, current: this.#held?.thing, hasMark: design.hasMark, start };
+    if (step.meddling) await meddle(step.meddling, world);
+    if (!step.isQuick) clock.wait(USER_PAUSE_MS);
     const isGone = step.meddling?.kind === 'deleted by hand' || step.meddling?.kind === 'replaced by a stranger';
     if (isGone) this.#held &&= { ...this.#held, thing: undefined };
 
@@ -110,6 +116,7 @@ export class Lifecycle {
       earlier: this.#earlier,
       attempts: this.#attempts,
       before: new Map([...service.things].map((thing) => [thing, thing.mark])),
+      wasBehind: service.isBehind,
       wasRetained: cloud.stacks[0]?.resources.get('User')?.deletionPolicy === 'Retain',
       hasEditedReplaceOn: this.#hasEditedReplaceOn,
     };
@@ -122,6 +129,7 @@ export class Lifecycle {
 
     const recovery = await this.#recover(status, step);
     const hasSucceeded = SUCCEEDED.includes(status) || (status === 'DELETE_FAILED' && !recovery.isStillStuck);
+    if (hasSucceeded) clock.wait(USER_PAUSE_MS);
     this.#settle(step, design, hasSucceeded);
     this.#attempts = [...this.#attempts, step];
     if (hasSucceeded || step.isRolledBackLater) {
@@ -157,6 +165,7 @@ export class Lifecycle {
 
     const wasStuck = STUCK.includes(status);
     if (wasStuck) {
+      clock.wait(USER_PAUSE_MS);
       status = (await (status === 'UPDATE_ROLLBACK_FAILED' ? cloud.continueUpdateRollback() : cloud.destroy())).status;
       this.trace.push(`  => again: ${status}`);
     }

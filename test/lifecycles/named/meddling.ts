@@ -18,11 +18,14 @@ interface World {
   readonly service: Service;
   readonly current: Thing | undefined;
   readonly zone: string;
+  readonly hasMark: boolean;
   /** Starts the same named handler for a rival. */
   start(): Environment;
 }
 
-export async function meddle({ kind, name, rival }: Meddling, { service, current, zone, start }: World): Promise<void> {
+export async function meddle({ kind, name, rival }: Meddling, world: World): Promise<void> {
+  const { service, current, zone, hasMark, start } = world;
+  const creator = `a rival with another ${rival}`;
   const send = async (build: typeof aCreate): Promise<unknown> => {
     const ResourceProperties = { zone, name, size: 'theirs' };
     const id = kind === 'deleted by a rival' && { PhysicalResourceId: name };
@@ -32,7 +35,7 @@ export async function meddle({ kind, name, rival }: Meddling, { service, current
       ...ADDRESSES[rival],
       ...id,
     });
-    const api = async (call: Call) => service.serve(`a rival with another ${rival}`, call);
+    const api = async (call: Call) => service.serve(creator, call);
     return start().invoke(event, { api, put: async () => 200, warn: () => {} });
   };
 
@@ -45,5 +48,9 @@ export async function meddle({ kind, name, rival }: Meddling, { service, current
   if (kind === 'taken without a mark') service.add({ zone, name }, STRANGER, '');
   if (kind === 'taken with a mark') service.add({ zone, name }, STRANGER, 'managed by hand');
   if (kind === 'created by a rival') await send(aCreate);
-  if (kind === 'deleted by a rival') await send(aDelete);
+
+  // Without a mark, a rival whose name is now another's thing would be the one that meets the exception `name-reused`.
+  const mayDelete = hasMark || service.find({ zone, name })?.creator === creator;
+  if (kind === 'deleted by a rival' && mayDelete) await send(aDelete);
+  service.finishDeletions();
 }

@@ -7,6 +7,10 @@ export interface Design {
   /** A hand-written handler stores plain marks, and returns this as its ID. @default - it is a named handler */
   readonly handWrittenId?: 'name' | 'default';
   readonly replaceOn: readonly string[];
+  /** A hand-written handler always has one. */
+  readonly hasMark: boolean;
+  /** Whether it creates a thing with a call that also accepts an existing one. Only without a mark. */
+  readonly overwrites: boolean;
   readonly hasShortMark: boolean;
   /** Whether it creates a thing without a mark, and marks it in a second call. */
   readonly marksLater: boolean;
@@ -58,6 +62,8 @@ export interface Meddling {
 
 export interface Step {
   readonly meddling?: Meddling;
+  /** Whether it starts before the service has caught up with the meddling, or with a failed deployment. */
+  readonly isQuick?: true;
   /** @default - the resource is deployed */
   readonly removes?: 'resource' | 'stack';
   readonly name: string;
@@ -77,10 +83,18 @@ export interface Step {
   readonly isRolledBackLater?: true;
 }
 
-export interface Story {
+/** How the service behaves. Its delays are shorter than the 10 seconds that the runtime waits at least. */
+export interface Traits {
+  readonly foldsNames: boolean;
+  /** How long `find` misses a new thing. */
+  readonly lagMs: number;
+  /** How long a deleted thing still shows, holds its name and accepts changes. */
+  readonly deletionMs: number;
+}
+
+export interface Story extends Traits {
   readonly variants: Variants;
   readonly rollsBack: boolean;
-  readonly foldsNames: boolean;
   /** Whether each request reaches a new execution environment. */
   readonly isCold: boolean;
   /** The first code. After a hand-written one, each step tries to switch to a named handler. */
@@ -111,6 +125,7 @@ const aStep = (rollsBack: boolean): fc.Arbitrary<Step> =>
       fc.record({ kind: fc.constantFrom(...MEDDLINGS), name: aName, rival: fc.constantFrom(...RIVALS) }),
       4,
     ),
+    isQuick: yesOneIn(2),
     removes: rarely(fc.constantFrom('resource', 'stack'), 6),
     name: aName,
     zone: fc.constantFrom('east', 'east', 'west'),
@@ -124,14 +139,17 @@ const aStep = (rollsBack: boolean): fc.Arbitrary<Step> =>
     isRolledBackLater: yesOneIn(4),
   });
 
-const aDesign: fc.Arbitrary<Design> = fc.record({
-  handWrittenId: rarely(fc.constantFrom('name', 'default'), 3),
-  replaceOn: fc.constantFrom(['name'], ['name'], ['zone', 'name']),
-  hasShortMark: fc.boolean(),
-  marksLater: trueOneIn(3),
-  polls: trueOneIn(3),
-  deletesUnknown: trueOneIn(4),
-});
+const aDesign = (hasMark: boolean): fc.Arbitrary<Design> =>
+  fc.record({
+    handWrittenId: rarely(fc.constantFrom('name', 'default'), 3),
+    replaceOn: fc.constantFrom(['name'], ['name'], ['zone', 'name']),
+    hasMark: fc.constant(hasMark),
+    overwrites: hasMark ? fc.constant(false) : fc.boolean(),
+    hasShortMark: fc.boolean(),
+    marksLater: trueOneIn(3),
+    polls: trueOneIn(3),
+    deletesUnknown: hasMark ? trueOneIn(4) : fc.constant(false),
+  });
 
 const variantsWithoutRollback: fc.Arbitrary<Variants> = fc
   .record({
@@ -140,13 +158,15 @@ const variantsWithoutRollback: fc.Arbitrary<Variants> = fc
   })
   .map(selectVariants);
 
-export function aStory(rollsBack: boolean): fc.Arbitrary<Story> {
+export function aStory({ rollsBack, hasMark }: Pick<Story & Design, 'rollsBack' | 'hasMark'>): fc.Arbitrary<Story> {
   return fc.record({
     variants: rollsBack ? fc.constantFrom(...VARIANTS) : variantsWithoutRollback,
     rollsBack: fc.constant(rollsBack),
     foldsNames: trueOneIn(4).map((isExact) => !isExact),
+    lagMs: fc.constantFrom(0, 0, 150, 7_000),
+    deletionMs: fc.constantFrom(0, 0, 150, 7_000),
     isCold: fc.boolean(),
-    design: aDesign,
+    design: aDesign(hasMark),
     hasRetainedAnn: fc.boolean(),
     steps: fc.array(aStep(rollsBack), { minLength: 1, maxLength: 8 }),
   });

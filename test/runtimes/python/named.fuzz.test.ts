@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { PYTHON } from './support';
 import { formatError } from '../../../lambda/shared/reason';
+import { clock } from '../../lifecycles/named/clock';
 import type { Environment } from '../../lifecycles/named/handlers';
 import { testStories } from '../../lifecycles/named/play';
 import type { Api, Call } from '../../lifecycles/named/service';
@@ -38,10 +39,11 @@ function startPython(design: Design): Environment {
   const process = (processes += 1);
   return {
     invoke: async (event, { api, warn }) => {
-      send({ process, design, event });
+      send({ process, design, event, nowMs: clock.now() });
       for (;;) {
-        const { warning, call, result } = JSON.parse((await lines.next()).value);
+        const { warning, sleepMs, call, result } = JSON.parse((await lines.next()).value);
         if (warning !== undefined) warn(warning);
+        else if (sleepMs !== undefined) clock.wait(sleepMs);
         else if (call === undefined) return result;
         else send(await serve(api, call));
       }

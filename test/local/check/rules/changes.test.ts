@@ -115,7 +115,10 @@ describe('the rollback after a manual deletion', () => {
       return { PhysicalResourceId };
     });
 
-    const result = await check(handler, { ...options, skip: skipAllBut('missing-thing', 'repeated-create', 'ownership') });
+    const result = await check(handler, {
+      ...options,
+      skip: skipAllBut('missing-thing', 'repeated-create', 'ownership'),
+    });
     hooks.clear();
 
     expect([result.verdict, result.rules]).toEqual(['bug', ['repeated-create']]);

@@ -6,7 +6,9 @@ reply, for example while CloudFormation rolls back a request that it has cancell
 
 import json
 import logging
+import math
 import sys
+import time
 from dataclasses import dataclass
 from types import SimpleNamespace
 from typing import Any
@@ -21,6 +23,18 @@ def send(**message: object) -> None:
 
 
 @dataclass
+class Clock:
+    """Follows test/lifecycles/named/clock.ts, which each invocation reports."""
+
+    now_ms: int = 0
+
+    def sleep(self, seconds: float) -> None:
+        ms = math.ceil(seconds * 1000)
+        self.now_ms += ms
+        send(sleepMs=ms)
+
+
+@dataclass
 class Methods:
     design: dict[str, Any]
 
@@ -30,6 +44,8 @@ class Methods:
         return serve()
 
     def choose_mark(self, request: Request[Any]) -> str:
+        if not self.design["hasMark"]:
+            return ""
         return request.short_owner if self.design.get("hasShortMark") else request.owner
 
     def report_start(self) -> Result:
@@ -41,11 +57,13 @@ class Methods:
 
     def apply(self, request: Request[Any], found: Found | None) -> Result:
         if found is None:
-            self.call("create", request, "" if self.design.get("marksLater") else self.choose_mark(request))
+            action = "put" if self.design["overwrites"] else "create"
+            self.call(action, request, "" if self.design.get("marksLater") else self.choose_mark(request))
         return self.configure(request)
 
     def configure(self, request: Request[Any]) -> Result:
-        self.call("mark", request, self.choose_mark(request))
+        if self.design["hasMark"]:
+            self.call("mark", request, self.choose_mark(request))
         self.call("resize", request, request.properties["size"])
         return self.report_start()
 
@@ -58,7 +76,7 @@ class Methods:
 
 
 def build_named(design: dict[str, Any]) -> NamedHandler[Any]:
-    handler, methods = NamedHandler(replace_on=design["replaceOn"]), Methods(design)
+    handler, methods = NamedHandler(replace_on=design["replaceOn"], has_mark=design["hasMark"]), Methods(design)
     for name in ("find", "apply", "delete", "poll"):
         getattr(handler, name)(getattr(methods, name))
     if design.get("deletesUnknown"):
@@ -67,7 +85,7 @@ def build_named(design: dict[str, Any]) -> NamedHandler[Any]:
 
 
 def build_hand_written(design: dict[str, Any]) -> Handler[Any]:
-    handler, methods = Handler(replace_on=design["replaceOn"]), Methods(design | {"polls": False})
+    handler, methods = Handler(replace_on=design["replaceOn"]), Methods(design | {"hasMark": True, "polls": False})
 
     @handler.apply
     def apply(request: Request[Any]) -> Result:
@@ -94,6 +112,7 @@ def build_hand_written(design: dict[str, Any]) -> Handler[Any]:
     return handler
 
 
+clock = Clock()
 processes: dict[int, Handler[Any] | NamedHandler[Any]] = {}
 
 
@@ -106,6 +125,7 @@ def serve() -> Any:
         if "reply" in message:
             return message["reply"]
 
+        clock.now_ms = message["nowMs"]
         build = build_hand_written if "handWrittenId" in message["design"] else build_named
         if message["process"] not in processes:
             processes[message["process"]] = build(message["design"])
@@ -119,5 +139,6 @@ def collect(record: logging.LogRecord) -> bool:
     return False
 
 
+vars(time).update(time=lambda: clock.now_ms / 1000, sleep=clock.sleep)
 logging.getLogger("custom_resource_kit").addFilter(collect)
 serve()

@@ -55,6 +55,8 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - id: auto_b7e5f067
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends etcd-server
       - id: auto_e068557b
         run: .ci/run --all
     timeout-minutes: 150

@@ -34,6 +34,8 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - id: auto_b7e5f067
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends etcd-server
       - id: auto_13fe3c78
         run: .ci/run ${{ matrix.part }}
     timeout-minutes: 45

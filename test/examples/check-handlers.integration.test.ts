@@ -1,6 +1,5 @@
 /**
- * The examples' handlers pass `checkHandler`. test/runtimes/python, test/emulators/moto and test/emulators/ministack
- * check the others.
+ * The examples' handlers pass `checkHandler`. test/runtimes/python and test/emulators check the others.
  */
 import { Client } from 'pg';
 import { checkHandler, LocalResource, type CheckHandlerOptions, type LambdaFunction } from '../../local';

@@ -4,6 +4,7 @@ import * as path from 'node:path';
 import { App, CfnResource, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import { DatabaseUser, DatabaseUserStack } from '../../examples/database-user/stack';
+import { ConfigStack } from '../../examples/etcd-key/stack';
 import { RetentionStack } from '../../examples/log-retention/stack';
 import { RestoreStack } from '../../examples/long-restore/stack';
 import { MigrationStack } from '../../examples/migration/stack';
@@ -39,6 +40,7 @@ const UNLISTED: Readonly<Record<string, Declare>> = {
     new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::DatabaseUser', properties: { name } });
     return stack;
   },
+  'etcd-key': (app, key) => new ConfigStack(app, 'Stack', { etcdUrl: 'https://etcd', key, value: 'dark' }),
   'long-restore': (app, table) => new RestoreStack(app, 'Stack', { ...SERVER, table }),
   migration: (app) => new MigrationStack(app, 'Stack', { entry: path.join(EXAMPLES, 'migration/handler.ts') }),
   'oauth-client': (app) => new ShopStack(app, 'Stack', { auth0Url: 'https://auth0', callbacks: [], generation: 1 }),

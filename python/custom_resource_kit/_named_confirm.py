@@ -72,8 +72,7 @@ def apply_to_missing(target: Target) -> Result:
     try:
         return target.expect_result(returned)
     except RequestError:
-        # The cleanup would miss a thing that `find` does not show yet.
-        _wait_for(target, _SHORT_WAIT_SECONDS, _is_own)
+        wait_for_cleanup(target)
         raise
 
 
@@ -106,6 +105,11 @@ def _list_words(error: BaseException | None, seen: set[int]) -> Iterator[str]:
     members = getattr(error, "exceptions", ())
     for other in (error.__cause__ or error.__context__, *(members if isinstance(members, tuple) else ())):
         yield from _list_words(other, seen)
+
+
+def wait_for_cleanup(target: Target) -> None:
+    """The cleanup of a failure would miss a thing that `find` does not show yet."""
+    _wait_for(target, _SHORT_WAIT_SECONDS, _is_own)
 
 
 def confirm(target: Target, *, is_adopted: bool = False) -> RequestError | None:

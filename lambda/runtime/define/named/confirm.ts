@@ -56,6 +56,11 @@ async function explainFailure(target: Target, error: unknown): Promise<unknown> 
   return unmarked ? new Error(unmarked, { cause: error }) : error;
 }
 
+/** The cleanup of a failure would miss a thing that `find` does not show yet. */
+export async function waitForCleanup(target: Target): Promise<void> {
+  await waitFor(target, SHORT_WAIT_MS, isShownAsOwn);
+}
+
 /**
  * Waits until `find` shows a new or adopted thing as the resource's, and warns if it does not.
  *

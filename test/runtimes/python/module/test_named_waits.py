@@ -29,6 +29,7 @@ class Service:
     thing_delay: float = 0
     mark_delay: float = 0
     deletion_delay: float = 0
+    find_fails_at: float | None = None
     deletion_result: Result | None = None
     things: dict[str, Thing] = field(default_factory=dict)
     applied: list[tuple[object, str]] = field(default_factory=list)
@@ -41,6 +42,9 @@ class Service:
         return [name for name, thing in self.things.items() if self.waited < thing.gone_at]
 
     def find(self, request: Request[Any]) -> Found | None:
+        if self.waited == self.find_fails_at:
+            raise OSError("The connection was reset.")
+
         thing = self.things.get(request.properties["name"])
         if thing is None or not thing.created_at + self.thing_delay <= self.waited < thing.gone_at:
             return None
@@ -128,11 +132,35 @@ def test_a_thing_that_find_never_shows_fails_the_create_only_if_nothing_could_ad
         service.declare(has_mark=False).create(name="b")
 
 
-def test_the_rollback_of_a_failed_create_finds_a_thing_that_shows_late(service: Service) -> None:
-    service.thing_delay = 8
+@pytest.mark.parametrize("find_fails_at", [None, 0.1])
+def test_the_rollback_of_a_failed_create_finds_a_thing_that_shows_late(
+    service: Service, find_fails_at: float | None
+) -> None:
+    service.thing_delay, service.find_fails_at = 8, find_fails_at
 
     with pytest.raises(DeploymentFailed):
         service.declare().create(name="a", size="bad")
+
+    assert service.list_names() == []
+
+
+def test_after_a_failed_poll_the_rollback_of_a_create_finds_a_thing_that_shows_late(service: Service) -> None:
+    def apply(request: Request[Any], found: Found | None) -> Result:
+        service.apply(request, found)
+        return Result(pending=1)
+
+    def poll(_request: Request[Any]) -> None:
+        raise OSError("The build has failed.")
+
+    service.thing_delay = 8
+    handler = NamedHandler(replace_on=["name"])
+    handler.find(service.find)
+    handler.apply(apply)
+    handler.delete(service.delete)
+    handler.poll(poll)
+
+    with pytest.raises(DeploymentFailed, match="The build has failed"):
+        LocalResource(handler, timeout=300).create(name="a")
 
     assert service.list_names() == []
 

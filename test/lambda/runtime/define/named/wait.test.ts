@@ -133,6 +133,19 @@ describe('after a failed apply', () => {
     expect(resource.listNames()).toEqual([]);
   });
 
+  test('an error of find does not end the wait for such a thing', async () => {
+    const find: Methods['find'] = (request) => {
+      if (waitedMs === 100) throw new Error('The connection was reset.');
+      return resource.methods.find(request);
+    };
+    const resource = aSlowResource({ thingMs: 8_000 }, { find });
+
+    const { id } = await resource.create({ name: 'a', size: 'bad' });
+    await resource.delete(id);
+
+    expect(resource.listNames()).toEqual([]);
+  });
+
   test("a replacement keeps and names a thing that shows late, because it may be another delivery's", async () => {
     const resource = aSlowResource({ thingMs: 8_000 });
 
@@ -175,6 +188,27 @@ describe('after a failed apply', () => {
   ])('with the size %s and %j, the wait takes %d ms', async (size, overrides, ms) => {
     expect(await aSlowResource({}, overrides).create({ name: 'a', size })).toMatchObject({ status: 'FAILED', ms });
   });
+});
+
+test('after a failed poll, the rollback of a Create finds a thing that shows late', async () => {
+  const { methods, listNames } = aSlowResource({ thingMs: 200 });
+  const handler = defineNamedHandler({
+    replaceOn: ['name'],
+    ...methods,
+    find: async (request) => {
+      waitedMs += 100;
+      return methods.find(request);
+    },
+    apply: async (request, found) => {
+      await methods.apply(request, found);
+      return { pending: 1 };
+    },
+    poll: async () => Promise.reject(new Error('The build has failed.')),
+  });
+
+  const { status } = await new LocalResource(handler, { timeout: 30 }).create({ name: 'a' });
+
+  expect([status, listNames()]).toEqual(['FAILED', []]);
 });
 
 describe('the deletion of a failed replacement', () => {

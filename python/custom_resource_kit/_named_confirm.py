@@ -122,14 +122,14 @@ def confirm(target: Target, *, is_adopted: bool = False) -> RequestError | None:
 
     describe = describe_unseen_mark if target.has_mark else describe_hidden_thing
     problem = describe(target.name) if last.error is None else describe(target.name, _describe_error(last.error))
+    if last.existing and last.existing.mark:
+        problem = describe_wrong_mark(target.name, last.existing.mark)
     log.warning("%s", problem)
 
     if isinstance(last.error, InvalidFound):
         return last.error
-    if last.existing and last.existing.mark:
-        return RequestError(describe_wrong_mark(target.name, last.existing.mark))
     if last.existing:
-        return RequestError(problem) if last.is_overdue else None
+        return RequestError(problem) if last.existing.mark or last.is_overdue else None
 
     is_hidden = not target.has_mark and (last.is_overdue or _is_respelled(target))
     return RequestError(problem) if is_hidden else None
@@ -150,7 +150,8 @@ def apply_in_place(target: Target, existing: Existing) -> Result:
     last = _wait_for(target, PROPAGATION_SECONDS, lambda now: now is None or now.kind != "none")
     if last.existing is None or last.is_own:
         return result
-    log.warning("%s", describe_unseen_mark(target.name))
+    mark = last.existing.mark
+    log.warning("%s", describe_wrong_mark(target.name, mark) if mark else describe_unseen_mark(target.name))
 
     # A mark that comes late may be another owner's. After a change of name, the old properties describe another thing.
     is_lost = last.is_overdue if last.existing.kind == "none" else last.first is None
@@ -159,7 +160,7 @@ def apply_in_place(target: Target, existing: Existing) -> Result:
 
     overwritten, swapped = replace(last.existing, mark=existing.mark), _swap_properties(target)
     if _restore_mark(swapped, overwritten):
-        raise RequestError(describe_overwritten_mark(target.name, last.existing.mark))
+        raise RequestError(describe_overwritten_mark(target.name, mark))
 
     # There is no way back, so a failure would only get its rollback stuck.
     return _swap_properties(swapped).apply(overwritten)

@@ -42,11 +42,16 @@ def describe_taken_name(obstacle: Obstacle) -> str:
     return f"{problem} Choose another name. To adopt it instead, set its mark to {obstacle.mark}."
 
 
-def describe_taken_name_without_mark(name: str) -> str:
+def describe_taken_name_without_mark(name: str, *, is_renamed: bool) -> str:
     """The same for a handler without marks, which cannot tell whose the thing is."""
+    hint = (
+        "The service may take the old and the new name for one."
+        if is_renamed
+        else "If you have renamed the construct, keep its logical ID."
+    )
     return (
-        f'"{name}" already exists. {_UNCHANGED} Choose another name. If you have renamed the construct, keep its '
-        "logical ID. If a failed deployment has left the thing, delete it yourself."
+        f'"{name}" already exists. {_UNCHANGED} Choose another name. {hint} '
+        "Delete the thing only if a failed deployment has created it, and nothing uses it."
     )
 
 
@@ -74,7 +79,8 @@ def describe_ambiguous_name(obstacle: Obstacle) -> str:
 def describe_lost_mark(obstacle: Obstacle) -> str:
     """The thing of an Update in place has lost its mark, or another thing has taken its name."""
     fix = f"If it is this resource's thing, set its mark to {obstacle.mark}."
-    return f'"{obstacle.name}" {_describe_mark(obstacle.kind)}. {_UNCHANGED} {fix} {IN_A_ROLLBACK}'
+    cause = "Remove any tag or property that overwrites the mark."
+    return f'"{obstacle.name}" {_describe_mark(obstacle.kind)}. {_UNCHANGED} {fix} {cause} {IN_A_ROLLBACK}'
 
 
 def describe_invalid_name(name: str, value: object) -> str:

@@ -47,14 +47,14 @@ const OVERWRITTEN: readonly Scenario[] = [
     steps: [{}, { size: 'tagged' }],
     statuses: ['ok', 'ok'],
     users: ['#1 a/bob tagged'],
-    reports: /find does not show this resource's mark on "bob"/,
+    reports: /mark on "bob"\. It shows "payments"/,
   },
   {
     name: 'a thing that is created again with an overwritten mark only warns',
     steps: [{}, 'deleted by hand', { size: 'tagged' }],
     statuses: ['ok', 'ok'],
     users: ['#2 a/bob tagged'],
-    reports: /find does not show this resource's mark on "bob"/,
+    reports: /mark on "bob"\. It shows "payments"/,
   },
   {
     name: 'a Create that overwrites the mark of a retained thing fails, until that has the mark in the reason',
@@ -217,7 +217,7 @@ const UNMARKED: readonly Scenario[] = [
     steps: [{ size: 'bad' }, {}, 'deleted by hand', {}],
     statuses: ['rolled back', 'rolled back', 'ok'],
     users: ['#2 a/bob 1'],
-    reports: /If a failed deployment has left the thing, delete it yourself/,
+    reports: /Delete the thing only if a failed deployment has created it, and nothing uses it/,
   },
   {
     name: 'a thing that was deleted by hand is created again',
@@ -231,6 +231,7 @@ const UNMARKED: readonly Scenario[] = [
     foldsNames: true,
     steps: [{}, { name: 'Bob', size: '2' }],
     ...BOB_STAYS,
+    reports: /The service may take the old and the new name for one/,
   },
   ...[false, true].map(
     (polls): Scenario => ({

@@ -83,15 +83,14 @@ export async function confirm(target: Target, { isAdopted = false } = {}): Promi
   if (existing?.isOwn) return undefined;
   if (isAdopted && !existing && !failure) return new VanishedThing(describeVanishedThing(name));
 
+  const describe = hasMark ? describeUnseenMark : describeHiddenThing;
   const cause = failure && formatError(failure.error);
-  request.log.warn(hasMark ? describeUnseenMark(name, cause) : describeHiddenThing(name, cause));
+  const problem = existing?.mark ? describeWrongMark(name, existing.mark) : describe(name, cause);
+  request.log.warn(problem);
 
   if (failure?.error instanceof InvalidFound) return failure.error;
-  if (existing?.mark) return new Error(describeWrongMark(name, existing.mark));
-  if (existing) return isOverdue ? new Error(describeUnseenMark(name)) : undefined;
-
-  const isHidden = !hasMark && (isOverdue || isRespelled(target));
-  return isHidden ? new Error(describeHiddenThing(name, cause)) : undefined;
+  if (existing) return existing.mark || isOverdue ? new Error(problem) : undefined;
+  return !hasMark && (isOverdue || isRespelled(target)) ? new Error(problem) : undefined;
 }
 
 function isRespelled(target: Target): boolean {
@@ -113,7 +112,7 @@ export async function applyInPlace(target: Target, existing: Existing): Promise<
 
   const after = await waitFor(target, PROPAGATION_MS, (now) => now?.kind !== 'none');
   if (after.existing === undefined || after.existing.isOwn) return result;
-  request.log.warn(describeUnseenMark(name));
+  request.log.warn(after.existing.mark ? describeWrongMark(name, after.existing.mark) : describeUnseenMark(name));
 
   // A mark that comes late may be another owner's. After a change of name, the old properties describe another thing.
   const isLost = after.existing.kind === 'none' ? after.isOverdue : after.first.existing === after.existing;

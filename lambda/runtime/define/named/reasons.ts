@@ -38,11 +38,11 @@ export function describeTakenName({ name, kind, mark, changed }: Obstacle): stri
 }
 
 /** The same for a handler without marks, which cannot tell whose the thing is. */
-export function describeTakenNameWithoutMark(name: string): string {
-  return (
-    `"${name}" already exists. ${UNCHANGED} Choose another name. If you have renamed the construct, keep its logical ` +
-    `ID. ${MAY_BE_LEFT_OVER}`
-  );
+export function describeTakenNameWithoutMark(name: string, isRenamed: boolean): string {
+  const hint = isRenamed
+    ? 'The service may take the old and the new name for one.'
+    : 'If you have renamed the construct, keep its logical ID.';
+  return `"${name}" already exists. ${UNCHANGED} Choose another name. ${hint} ${MAY_BE_LEFT_OVER}`;
 }
 
 /** The physical ID of a handler without marks does not show that the properties name its thing. */
@@ -69,7 +69,8 @@ export function describeAmbiguousName({ name, mark, changed }: Obstacle): string
 /** The thing of an Update in place has lost its mark, or another thing has taken its name. */
 export function describeLostMark({ name, kind, mark }: Obstacle): string {
   const fix = `If it is this resource's thing, set its mark to ${mark}.`;
-  return `"${name}" ${describeMark(kind)}. ${UNCHANGED} ${fix} ${IN_A_ROLLBACK}`;
+  const cause = 'Remove any tag or property that overwrites the mark.';
+  return `"${name}" ${describeMark(kind)}. ${UNCHANGED} ${fix} ${cause} ${IN_A_ROLLBACK}`;
 }
 
 export function describeInvalidName(property: string, got: string): string {

@@ -7,7 +7,7 @@
  * | the Update                                                        | the job                                    |
  * |-------------------------------------------------------------------|--------------------------------------------|
  * | follows a success, and changes nothing or only switches to `once` | does not run                               |
- * | follows a success, and only hides the secrets in its version      | runs only in a rollback, by `runOnRollback` |
+ * | follows a success, and only hides the secrets in its version      | runs only in a rollback (`runOnRollback`)  |
  * | has `runOnRollback`, and valid old properties                     | runs                                       |
  * | returns to the run in the physical ID: it undoes a failed Update  | does not run                               |
  * | changes the job                                                   | runs, unless the stack is rolling back     |

@@ -44,7 +44,11 @@ const USER_MODULES = {
     type User = { readonly role: string; readonly password: string; readonly comment: string };
     export declare function findUser(name: string): Promise<User | undefined>;
     export declare function putUser(name: string, user: User): Promise<void>;
-    export declare function deleteUser(name: string): Promise<void>;`,
+    export declare function deleteUser(name: string): Promise<void>;
+    export declare function findTopic(name: string): Promise<{ readonly days: number } | undefined>;
+    export declare function createTopic(name: string): Promise<void>;
+    export declare function setRetention(name: string, days: number): Promise<void>;
+    export declare function deleteTopic(name: string): Promise<void>;`,
   'restored-databases.ts': `
     export declare function restore(id: string, snapshot: string, size: number): Promise<void>;
     export declare function find(id: string): Promise<{ readonly status: string; readonly host: string; readonly size: number } | undefined>;

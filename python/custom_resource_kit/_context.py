@@ -63,7 +63,7 @@ class Context:
             stack_id=event.stack_id,
             logical_resource_id=event.logical_id,
             resource_type=event.resource_type,
-            properties=self.wanted.properties,
+            properties=self.wanted.expect_properties(),
             old_properties=self.before.properties if is_update and not self.before.issues else None,
             changed=list_changes(self.wanted.values, self.before.values) if is_update else (),
             physical_resource_id=thing_id,
@@ -78,7 +78,7 @@ class Context:
         )
 
     def read(self, thing_id: str, identity: Identity) -> ReadResult | None:
-        return self.call_read(replace(self.build_request(thing_id), properties=identity.properties))
+        return self.call_read(replace(self.build_request(thing_id), properties=identity.expect_properties()))
 
     def call_read(self, request: Request[Any]) -> ReadResult | None:
         found = self.functions["read"](request) if "read" in self.functions else None

@@ -10,6 +10,7 @@ from ._context import Context, Definition
 from ._event import parse_event
 from ._fields import list_field_names
 from ._operation import Operation
+from ._properties import list_unknown_types
 from ._request import ReadResult, Request, Result
 from ._secrets import register_secret
 from ._send import send_secret_outputs
@@ -124,6 +125,8 @@ def check_declaration(properties: Any, replace_on: Sequence[str]) -> None:
     fields = list_field_names(properties) if isinstance(properties, type) else None
     if fields is None and getattr(properties, "__origin__", properties) is not dict:
         raise TypeError(f"The properties must be a dataclass, a TypedDict or a pydantic 2 model, but are {properties}.")
+    if unknown := list_unknown_types(properties):
+        raise TypeError(f"{'; '.join(unknown)}.")
     if isinstance(replace_on, str):
         if replace_on != "all":
             raise TypeError(f'replace_on must be a list of names, or "all". Write replace_on=["{replace_on}"].')

@@ -21,6 +21,7 @@ from ._failure import RequestError
 from ._fields import list_field_names, match_fields
 from ._outdated import OutdatedParser
 from ._properties import Parser, convert_to_json
+from ._walk import Node
 from ._wire import (
     ID_SEPARATOR,
     MAX_PHYSICAL_ID_BYTES,
@@ -49,6 +50,8 @@ class Identity:
     ignored: list[str]
     values: dict[str, object]
     """All properties, in a form that can be compared."""
+    unreadable: list[str]
+    """The paths of an older version's values that have no certain class."""
 
     @cached_property
     def key(self) -> dict[str, object]:
@@ -66,6 +69,16 @@ class Identity:
     def _fingerprint(self) -> str:
         return self.default_id[-16:-8]
 
+    def expect_properties(self) -> Any:
+        """Returns them for a function, which would skip a plain dict, or take it for another class."""
+        if self.unreadable:
+            raise RequestError(
+                f"Cannot determine the class of {', '.join(self.unreadable)}, so the handler was not called. Restore "
+                "the class that the stack passed, or make its new fields optional. If you cannot deploy that, delete "
+                "the thing yourself, and retain the resource."
+            )
+        return self.properties
+
     def is_given(self, name: str) -> bool:
         """Whether the stack passes a property. Otherwise it has its default."""
         return self._find_key(name) in self.given
@@ -73,7 +86,7 @@ class Identity:
     def parse_with(self, values: Mapping[str, object]) -> Any:
         """Returns the properties as they would be if the stack passed these values."""
         given = {**self.given, **{self._find_key(name): value for name, value in values.items()}}
-        return compute_identity(self.event, given, self.kind, self.replace_on).properties
+        return compute_identity(self.event, given, self.kind, self.replace_on).expect_properties()
 
     def _find_key(self, name: str) -> str:
         return (list_field_names(self.kind) and match_fields(self.kind, self.given).get(name)) or name
@@ -107,19 +120,26 @@ class Identity:
 
 
 def compute_identity(event: Event, given: Mapping[str, object], kind: object, replace_on: ReplaceOn) -> Identity:
-    parser = Parser()
-    properties = parser.parse(kind, given)
+    parser, outdated, node = Parser(), OutdatedParser(), Node(kind, given)
+    properties = parser.parse(node)
+    if parser.issues:
+        properties = outdated.parse(node)
+
+    # An outdated part of a model counts as the stack passes it. Its ID then shows neither values, so `read` decides
+    # whether a new field replaces the thing.
+    paths = [f"{path}.".replace("[", ".") for path in outdated.rejected]
+    rejected = [one.field.name for one in node.children if any(path.startswith(f"{one.path}.") for path in paths)]
+
     # With "all", defaults do not count. Otherwise each new field with a default would change the values of all things.
     parsed = convert_to_json(given if replace_on == "all" else properties)
     members = parsed.items() if isinstance(parsed, dict) else ()
     values = {
-        name: stringify_scalars(one if _is_json(one) else _find_given(given, name, kind)) for name, one in members
+        name: stringify_scalars(one if _is_json(one) and name not in rejected else _find_given(given, name, kind))
+        for name, one in members
     }
-
-    # Only now, because other values would change whether an Update replaces a deployed thing.
-    if parser.issues:
-        properties = OutdatedParser().parse(kind, given)
-    return Identity(event, replace_on, kind, given, properties, parser.issues, parser.ignored, values)
+    return Identity(
+        event, replace_on, kind, given, properties, parser.issues, parser.ignored, values, outdated.unreadable
+    )
 
 
 def list_changes(now: Mapping[str, object], before: Mapping[str, object]) -> tuple[str, ...]:

@@ -1,199 +1,160 @@
 """Gives instances to a handler whose classes reject an older version's properties, as in a Delete.
 
-pydantic returns nothing if any part of a value is invalid, so such a value is parsed part by part. A part whose class
-would be a guess stays as the stack passed it. pydantic is imported only after one of its models has rejected a value.
+pydantic returns nothing if any part of a value is invalid, so such a value is parsed part by part.
 """
 
 from __future__ import annotations
 
 import contextlib
+import copy
 import dataclasses
 import types
 import typing
 from collections.abc import Set
+from dataclasses import MISSING
+from functools import partial
 from typing import Any
 
-from ._fields import (
-    copy_field_validators,
-    find_hint,
-    is_model,
-    is_root_model,
-    list_accepted_names,
-    list_field_names,
-    unwrap,
-)
-from ._properties import Parser
-from ._unions import is_union, list_candidates
+from ._properties import Parser, fill_record, is_valid
+from ._types import is_model, list_validators, reads_field_raw
+from ._unions import count_keys, find_discriminator, list_candidates, list_named_members
+from ._validation import Renamer, attempt, copy_class
+from ._walk import Node, list_types
 
 
 class OutdatedParser(Parser):
-    def _parse_union(self, options: tuple[object, ...], value: object, path: str) -> object:
-        """Outside a model, the option with the fewest issues wins, but only among those that the tag allows."""
-        union = typing.cast("Any", typing.Union)[options]
-        has_choice = sum(one is not types.NoneType for one in options) > 1
-        if not has_choice or not isinstance(value, dict) or _is_valid(union, value):
-            return super()._parse_union(options, value, path)
+    def __init__(self) -> None:
+        super().__init__()
+        self.rejected: list[str] = []
+        """The paths of the invalid values inside models."""
+        self.unreadable: list[str] = []
+        """The paths of the values that stay a dict or a list, because their class would be a guess."""
 
-        candidates = list_candidates(union, value, None)
-        if not candidates:
-            return self._reject("a member of its union", value, path)
-        return super()._parse_union(tuple(candidates), value, path)
+    def _parse_model(self, node: Node) -> object:
+        parsed, issues = Renamer().parse(node)
+        if not issues:
+            return parsed
+        if node.config is not None:
+            self.rejected.append(node.path)
 
-    def _convert_fields(self, model: Any) -> None:
-        """As in a validation, a field's validator sees the earlier fields converted, and may compute its default."""
-        fields, given = type(model).model_fields, model.model_fields_set
-        names = [name for name, field in fields.items() if name in given or _validates_default(model, field)]
-        for name in [*names, *given.difference(fields)]:
-            vars(model)[name] = self._parse_field(_copy_for_field(model, name), name)
+        # A union's member has no route, and its tag has been compared with those of the others.
+        has_other_tag = node.form == "class" and node.config is not None and node.route and not list_named_members(node)
+        if node.form == "leaf" or not node.takes_value or has_other_tag:
+            return self._keep(node)
+        if node.form == "union":
+            return self._parse_member(node)
+        if node.form == "json":
+            return self.parse(node.children[0])
+        if node.form == "wrapper":
+            return getattr(node.origin, "model_construct", node.origin)(self.parse(node.children[0]))
+        if is_model(node.origin) or dataclasses.is_dataclass(node.origin):
+            return self._parse_instance(node)
 
-    def _parse_rejected_field(self, model: Any, name: str, value: object) -> object:
-        return _parse_part(find_hint(model, name), value, model.model_config)
-
-
-def _validates_default(model: Any, field: Any) -> bool:
-    """https://docs.pydantic.dev/latest/concepts/fields/#validate-default-values"""
-    setting = model.model_config.get("validate_default") if field.validate_default is None else field.validate_default
-    return bool(setting) and not field.is_required()
-
-
-def _copy_for_field(model: Any, name: str) -> Any:
-    """Returns the model that the validators of one field see."""
-    copy = model.model_copy()
-    # A model validator runs with each field, and may edit the values of the others.
-    if type(model).__pydantic_decorators__.model_validators:
-        with contextlib.suppress(Exception):
-            copy = model.model_copy(deep=True)
-
-    # A default must not be computed from the None that stands for a missing field.
-    if name not in model.model_fields_set:
-        for other, field in type(model).model_fields.items():
-            if field.is_required() and other not in model.model_fields_set:
-                del vars(copy)[other]
-    return copy
-
-
-def _is_valid(kind: object, value: object) -> bool:
-    parser = Parser()
-    parser.parse(kind, value)
-    return not parser.issues
-
-
-def _parse_part(hint: Any, value: object, config: Any) -> object:
-    """:param config: the settings of the enclosing model"""
-    with contextlib.suppress(Exception):
-        return _validate(hint, value, config)
-
-    # A Delete is never rejected, whatever the handler's classes raise.
-    with contextlib.suppress(Exception):
-        return _parse_invalid(hint, value, config)
-    return value
-
-
-def _validate(hint: Any, value: object, config: Any) -> object:
-    from pydantic import create_model
-
-    model: Any = create_model("Part", __config__=config, value=(hint, ...))
-    # The settings may generate an alias.
-    [key, *_] = list_accepted_names(model, "value", config)
-    return model.model_validate({key: value}).value
-
-
-def _parse_invalid(hint: Any, value: object, config: Any) -> object:
-    candidates = list_candidates(hint, value, config)
-    if len(candidates) != 1:
-        return value
-
-    [member] = candidates
-    if member is not hint:
-        with contextlib.suppress(Exception):
-            return _validate(member, value, config)
-    if is_union(member):
-        return _parse_invalid(member, value, config)
-    return _parse_member(unwrap(member), value, config)
-
-
-def _parse_member(kind: Any, value: object, config: Any) -> object:
-    arguments = typing.get_args(kind)
-    if is_root_model(kind):
-        return kind.model_construct(_parse_part(find_hint(kind, "root"), value, kind.model_config))
-    if isinstance(value, list):
-        return _parse_elements(kind, value, config)
-    if not isinstance(value, dict):
-        return value
-    if is_model(kind):
-        return _parse_model(kind, value)
-    if list_field_names(kind) is not None:
-        return _parse_record(kind, value, getattr(kind, "__pydantic_config__", None) or config)
-
-    key_hint, member_hint = arguments
-    return {_parse_part(key_hint, key, config): _parse_part(member_hint, one, config) for key, one in value.items()}
-
-
-def _parse_elements(kind: Any, value: list[object], config: Any) -> object:
-    origin, hints = typing.get_origin(kind), typing.get_args(kind)
-    if origin is not tuple or ... in hints:
-        hints = hints[:1] * len(value)
-    elements = [_parse_part(hint, one, config) for hint, one in zip(hints, value, strict=True)]
-
-    if origin is tuple:
-        return tuple(elements)
-    if issubclass(origin, Set):
-        # An element that has stayed a dict has no hash.
+        members = self._parse_children(node)
+        # An invalid element may have no hash.
         with contextlib.suppress(TypeError):
-            return set(elements) if origin is set else frozenset(elements)
-    return elements
+            if issubclass(node.origin, Set):
+                return set(members) if node.origin is set else frozenset(members)
+        return members
+
+    def _parse_union(self, node: Node) -> object:
+        members = [one for one in node.children if one.kind is not types.NoneType]
+        if is_valid(node):
+            return Parser().parse(node)
+        return self.parse(members[0]) if len(members) == 1 else self._parse_member(node)
+
+    def _parse_member(self, union: Node) -> object:
+        member = _choose_member(union)
+        return self._keep(union) if member is None else self.parse(member)
+
+    def _parse_key(self, node: Node) -> object:
+        return super()._parse_key(node) if node.config is None else self.parse(node)
+
+    def _parse_instance(self, node: Node) -> object:
+        parsed, error = attempt(lambda: self._parse_fields(node))
+        if error:
+            return self._keep(node)
+
+        kind, members = node.origin, {one.field.name: None for one in node.children} | vars(parsed)
+        if is_model(kind):
+            # `model_construct` would look for aliases, and stop at an error of `model_post_init`.
+            instance = kind.__new__(kind)
+            instance.__setstate__({**parsed.__getstate__(), "__dict__": members})
+        else:
+            instance = fill_record(kind, members)
+
+        # A hook may fail for a field that is None. `model_post_init` also sets the private attributes.
+        attempt(lambda: instance.model_post_init(None) if is_model(kind) else instance.__post_init__())
+        for one in list_validators(kind, "model_validators").values():
+            if one.info.mode == "after":
+                attempt(partial(one.func, instance))
+        return instance
+
+    def _parse_fields(self, node: Node) -> Any:
+        """Validates a copy of the class that lacks the missing fields, and in which no field can fail."""
+        from pydantic import field_validator
+
+        nodes = {one.field.name: one for one in node.children if one.value is not MISSING or not one.field.is_required}
+        renamers = {name: Renamer(is_read_raw=reads_field_raw(node.kind, name)) for name in nodes}
+        given = {name: renamers[name].rename(one) for name, one in nodes.items() if one.value is not MISSING}
+
+        def recover(value: object, validate: Any, info: Any) -> object:
+            result, error = attempt(lambda: validate(value))
+            if not error and not renamers[info.field_name].list_doubts(result):
+                return result
+            return self.parse(nodes[info.field_name]) if info.field_name in given else value
+
+        config = dict(node.inner_config or {})
+        extras = {
+            key: node.value[key] for key in node.undeclared if config.get("extra") == "allow" and key not in nodes
+        }
+        fields = {name: (one.hint, _copy_default(node.origin, name)) for name, one in nodes.items()}
+        wrap: Any = field_validator("*", mode="wrap")
+        model = copy_class(node.origin, fields, config, recover_field=wrap(staticmethod(recover)))
+        return model.model_validate(copy.deepcopy(extras | given))
+
+    def _reject(self, expected: str, node: Node) -> object:
+        return self._keep(node)
+
+    def _keep(self, node: Node) -> object:
+        value = node.children[0].value if node.form == "json" and node.children else node.value
+        may_be_class = (one.form == "class" or isinstance(one.kind, typing.ForwardRef) for one in list_types(node))
+        if isinstance(value, (dict, list)) and any(may_be_class):
+            self.unreadable.append(node.path)
+        return node.value
 
 
-def _parse_model(kind: Any, value: dict[str, object]) -> object:
-    """`model_construct` would run `model_post_init` before the values are converted."""
-    fields = {name: (one.annotation, one) for name, one in kind.model_fields.items()}
-    model = kind.__new__(kind)
-    model.__setstate__(_parse_fields(kind, fields, value, kind.model_config).__getstate__())
+def _choose_member(union: Node) -> Node | None:
+    """The first row that applies decides.
 
-    # This also sets the private attributes. It may fail for a field that is None.
-    with contextlib.suppress(Exception):
-        model.model_post_init(None)
-    return model
+    | of the union's members                                             | the value belongs to |
+    |--------------------------------------------------------------------|----------------------|
+    | a callable discriminator returns the `Tag` of one                  | that one             |
+    | it returns none                                                    | none for certain     |
+    | one of the candidates is valid                                     | the first such one   |
+    | one candidate declares more of the value's keys than all others    | that one             |
+    | otherwise                                                          | none for certain     |
+    """
+    if union.config is not None and callable(discriminator := find_discriminator(union)):
+        renamed = Renamer().rename(union)
+        tag = attempt(lambda: discriminator(renamed)).result
+        return next((one for one in union.children if tag in [getattr(m, "tag", ...) for m in one.metadata]), None)
+
+    candidates = list_candidates(union)
+    if valid := next(filter(is_valid, candidates), None):
+        return valid
+
+    counts = {one: count_keys(one) for one in candidates if one.form != "leaf"}
+    best = [one for one, count in counts.items() if count == max(counts.values())]
+    return best[0] if len(best) == 1 else None
 
 
-def _parse_record(kind: Any, value: dict[str, object], config: Any) -> object:
-    """Parses a dataclass or a TypedDict inside a model, where pydantic's types and aliases apply."""
-    fields = {name: (find_hint(kind, name), _find_default(kind, name)) for name in list_field_names(kind) or []}
-    parsed = _parse_fields(kind, fields, value, config)
-    members = vars(parsed)
-
-    if not dataclasses.is_dataclass(kind):
-        kept = parsed.model_fields_set | kind.__required_keys__
-        return {name: member for name, member in members.items() if name in kept}
-    return _construct(kind, members)
-
-
-def _find_default(kind: Any, name: str) -> object:
+def _copy_default(kind: Any, name: str) -> object:
+    """Returns a field with the same default, and without an alias."""
     from pydantic import Field
 
-    field = getattr(kind, "__dataclass_fields__", {}).get(name, dataclasses.field())
-    if field.default_factory is not dataclasses.MISSING:
-        return Field(default_factory=field.default_factory)
-    return ... if field.default is dataclasses.MISSING else field.default
-
-
-def _parse_fields(kind: Any, fields: dict[str, Any], value: dict[str, object], config: Any) -> Any:
-    """Parses a value as a model that has only the fields of a class, and their validators."""
-    from pydantic import create_model
-
-    validators = copy_field_validators(kind, list(fields))
-    model = create_model(kind.__name__, __config__=config, __validators__=validators, **fields)
-    return OutdatedParser().parse(model, value)
-
-
-def _construct(kind: Any, members: dict[str, object]) -> object:
-    record = object.__new__(kind)
-    for name, member in members.items():
-        object.__setattr__(record, name, member)
-
-    # pydantic's own dataclass would validate the members again.
-    with contextlib.suppress(Exception):
-        if not hasattr(kind, "__pydantic_validator__"):
-            return kind(**members)
-        record.__post_init__()
-    return record
+    field = kind.model_fields[name] if is_model(kind) else kind.__dataclass_fields__[name]
+    # The default of a dataclass's field may be pydantic's `Field`.
+    declared = field.default if hasattr(field.default, "default_factory") else field
+    settings = {key: getattr(declared, key, MISSING) for key in ("default", "default_factory", "validate_default")}
+    return Field(validation_alias=name, **{key: one for key, one in settings.items() if one is not MISSING})

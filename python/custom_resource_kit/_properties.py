@@ -7,12 +7,35 @@ import enum
 import types
 import typing
 from collections.abc import Mapping, Sequence
+from dataclasses import MISSING, replace
 from typing import Any
 
-from ._fields import Renamer, is_model, is_root_model, list_field_names, match_fields, unwrap
+from ._fields import list_field_names
+from ._types import is_model, is_named_tuple
+from ._unions import list_candidates
+from ._validation import Renamer, attempt
+from ._walk import SCALARS, Node, list_types
 from ._wire import parse_scalar
 
 _KINDS = {str: "a string", bool: "a boolean", int: "a whole number", float: "a number", list: "a list", dict: "a dict"}
+
+
+def list_unknown_types(kind: object) -> list[str]:
+    """Describes the types that neither this parser nor pydantic would get. A later class may define a missing name."""
+    nodes = [one for one in list_types(Node(kind, None)) if not isinstance(one.kind, typing.ForwardRef)]
+    return [_describe_unknown(one) for one in nodes if one.config is None and not _is_known(one)]
+
+
+def _is_known(node: Node) -> bool:
+    origins = (Any, object, typing.Literal, list, Sequence, tuple, dict, Mapping, *SCALARS)
+    is_class = is_model(node.origin) or isinstance(node.origin, enum.EnumMeta)
+    return is_class or node.form in ("union", "class") or node.origin in origins
+
+
+def _describe_unknown(node: Node) -> str:
+    if isinstance(node.kind, typing.ForwardRef):
+        return f"{node.path} is in a class that names an undefined type (define each type at the top of a module)"
+    return f"{node.path} is declared as {node.kind}, which is not JSON (declare a str, or use a pydantic model)"
 
 
 class Parser:
@@ -26,159 +49,132 @@ class Parser:
         self.ignored: list[str] = []
         """The paths of the properties that the type does not declare."""
 
-    def parse(self, kind: Any, value: Any, path: str = "properties") -> Any:
-        kind = unwrap(kind)
-        origin, arguments = typing.get_origin(kind) or kind, typing.get_args(kind)
-        if kind in (Any, object):
-            return value
-        if origin in (typing.Union, types.UnionType):
-            return self._parse_union(arguments, value, path)
-        if origin is typing.Literal or isinstance(kind, enum.EnumMeta):
-            return self._parse_choice(arguments or tuple(kind), value, path)
-        if origin in (list, Sequence) or (origin is tuple and arguments[1:] == (...,)):
-            if not isinstance(value, list):
-                return self._reject("a list", value, path)
-            elements = [self.parse(next(iter(arguments), Any), one, f"{path}[{n}]") for n, one in enumerate(value)]
-            return tuple(elements) if origin is tuple else elements
-        if kind in (str, bool, int, float, types.NoneType):
-            return self._parse_scalar(kind, value, path)
-        if origin not in (dict, Mapping) and list_field_names(kind) is None:
-            self.issues.append(
-                f"{path} is declared as {kind}, which is not JSON (declare a str, or use a pydantic model)"
-            )
-            return value
-        if not isinstance(value, dict):
-            return self._reject("a dict", value, path)
-        if origin in (dict, Mapping):
-            key, member = arguments or (str, Any)
-            return {_parse_key(key, name): self.parse(member, one, f"{path}.{name}") for name, one in value.items()}
-        return self._parse_model(kind, value, path) if is_model(kind) else self._parse_record(kind, value, path)
+    def parse(self, node: Node) -> Any:
+        if node.config is not None or (is_model(node.origin) and (node.takes_value or node.form == "wrapper")):
+            return self._parse_model(node if node.config is not None else replace(node, hint=node.kind))
+        if not _is_known(node):
+            self.issues.append(_describe_unknown(node))
+            return node.value
+        if node.form == "union":
+            return self._parse_union(node)
+        if node.origin is typing.Literal or isinstance(node.kind, enum.EnumMeta):
+            return self._parse_choice(node)
+        if node.form == "leaf":
+            return self._parse_scalar(node) if node.kind in SCALARS else node.value
+        return self._parse_children(node) if node.takes_value else self._reject(_describe_shape(node), node)
 
-    def _parse_scalar(self, kind: type, value: object, path: str) -> object:
+    def _parse_children(self, node: Node) -> Any:
+        if node.form == "class":
+            return self._parse_record(node)
+
+        members = [self.parse(one) for one in node.children]
+        if node.form == "mapping":
+            keys = [Node((*node.arguments, str)[0], key, node.path, node.config) for key in node.value]
+            return dict(zip(map(self._parse_key, keys), members, strict=True))
+        return tuple(members) if node.origin is tuple else members
+
+    def _parse_key(self, node: Node) -> object:
+        """JSON has only strings as keys. One that is no `int` or `Enum` of the declared type stays a string."""
+        key = Parser().parse(node) if node.kind is int or isinstance(node.kind, enum.EnumMeta) else node.value
+        # Another spelling, as of "1.0", would change the thing's fingerprint, and could merge two keys.
+        return key if str(convert_to_json(key)) == node.value else node.value
+
+    def _parse_scalar(self, node: Node) -> object:
         # Numbers and booleans arrive as strings from a handwritten template, or from a token such as Fn.importValue.
-        converted = value if kind is str else parse_scalar(value)
-        if kind is float and type(converted) is int:
+        converted = node.value if node.kind is str else parse_scalar(node.value)
+        if node.kind is float and type(converted) is int:
             return float(converted)
-        return converted if type(converted) is kind else self._reject(_KINDS.get(kind, "None"), value, path)
+        return converted if type(converted) is node.kind else self._reject(_KINDS.get(node.kind, "None"), node)
 
-    def _parse_choice(self, choices: tuple[object, ...], value: object, path: str) -> object:
+    def _parse_choice(self, node: Node) -> object:
+        choices = node.arguments or tuple(node.kind)
         allowed = [choice.value if isinstance(choice, enum.Enum) else choice for choice in choices]
-        for candidate in (value, parse_scalar(value)):
+        for candidate in (node.value, parse_scalar(node.value)):
             for choice, one in zip(choices, allowed, strict=True):
                 if one == candidate and isinstance(one, bool) == isinstance(candidate, bool):
                     return choice
-        self.issues.append(f"{path} must be one of {', '.join(map(repr, allowed))}")
-        return value
+        self.issues.append(f"{node.path} must be one of {', '.join(map(repr, allowed))}")
+        return node.value
 
-    def _parse_union(self, options: tuple[object, ...], value: object, path: str) -> object:
-        """Prefers the value's own type, and then the option that uses most of the value."""
-        attempts = []
-        for option in options:
-            if option is not types.NoneType or value is None:
-                parser = type(self)()
-                attempts.append((parser, parser.parse(option, value, path), option is not type(value)))
-        best, parsed, _ = min(attempts, key=lambda one: (len(one[0].issues), len(one[0].ignored), one[2]))
-        self.issues += best.issues
-        self.ignored += best.ignored
-        return parsed
+    def _parse_union(self, node: Node) -> object:
+        """Prefers a valid candidate, then one that uses most of the value, then the value's own type."""
+        candidates = self._list_candidates(node)
+        members = candidates or [one for one in node.children if one.kind is not types.NoneType]
+        parsers = {one: type(self)() for one in members}
+        parsed = {one: parser.parse(one) for one, parser in parsers.items()}
 
-    def _parse_model(self, kind: Any, given: dict[str, object], path: str) -> object:
-        value = Renamer(self.ignored).rename(kind, given, path)
-        try:
-            return kind.model_validate(value)
-        except Exception as error:
-            errors: Any = error.errors() if hasattr(error, "errors") else [{"loc": (), "msg": error}]
-            self.issues += [f"{'.'.join(map(str, (path, *one['loc'])))}: {one['msg']}" for one in errors]
-        if is_root_model(kind):
-            return kind.model_construct(self._parse_rejected_field(kind, "root", value))
+        best = min(
+            members,
+            key=lambda one: (len(parsers[one].issues), len(parsers[one].ignored), one.hint is not type(one.value)),
+        )
+        self.issues += parsers[best].issues or ([] if candidates else [f"{node.path} fits no class of its union"])
+        self.ignored += parsers[best].ignored
+        return parsed[best]
 
-        model = kind.model_construct(**value)
-        for name in kind.model_fields:
-            vars(model).setdefault(name, None)
-        self._convert_fields(model)
-        return model
+    def _list_candidates(self, union: Node) -> list[Node]:
+        return list_candidates(union)
 
-    def _convert_fields(self, model: Any) -> None:
-        """The valid fields are still converted, or a Delete would get "false" for False, and a dict for a model."""
-        given_model = model.model_copy()
-        for name in given_model.model_fields_set:
-            vars(model)[name] = self._parse_field(given_model, name)
+    def _parse_model(self, node: Node) -> object:
+        """Parses a model, or a part of one."""
+        model, issues = Renamer(ignored=self.ignored).parse(node)
+        self.issues += issues
+        return node.value if issues else model
 
-    def _parse_field(self, given_model: Any, name: str) -> object:
-        kind, given = type(given_model), getattr(given_model, name)
-        # On a copy, because each assignment also runs the validators of the whole model.
-        trial = given_model.model_copy()
-        try:
-            kind.__pydantic_validator__.validate_assignment(trial, name, given)
-        except Exception:
-            if getattr(trial, name) is given and name in kind.model_fields:
-                return self._parse_rejected_field(kind, name, given)
-        return getattr(trial, name)
-
-    def _parse_rejected_field(self, model: Any, name: str, value: object) -> object:
-        return value
-
-    def _parse_record(self, kind: Any, value: dict[str, object], path: str) -> object:
-        """Parses a dataclass or a TypedDict."""
-        hints, keys = typing.get_type_hints(kind, include_extras=True), match_fields(kind, value)
-        self.ignored += [f"{path}.{key}" for key in value if key not in keys.values()]
+    def _parse_record(self, node: Node) -> object:
+        """Parses a dataclass, a TypedDict or a NamedTuple."""
+        self.ignored += [f"{node.path}.{key}" for key in node.undeclared]
         members = {}
-        for name, key in keys.items():
-            if key is not None:
-                members[name] = self.parse(hints[name], value[key], f"{path}.{key}")
-            elif is_required(kind, name, hints[name]):
-                members[name] = None
+        for child in node.children:
+            if child.value is not MISSING:
+                members[child.field.name] = self.parse(child)
+            elif child.field.is_required:
+                members[child.field.name] = None
                 # jsii omits None from a dict, so a missing value stands for it.
-                if not _allows_none(hints[name]):
-                    self.issues.append(f"{path}.{name} is missing (the stack passes {', '.join(value) or 'nothing'})")
-        return self._construct(kind, members, path) if dataclasses.is_dataclass(kind) else members
+                if not is_valid(Node(child.hint, None)):
+                    passed = ", ".join(node.value) if isinstance(node.value, dict) else f"{len(node.value)} elements"
+                    self.issues.append(f"{child.path} is missing (the stack passes {passed or 'nothing'})")
 
-    def _construct(self, kind: Any, members: dict[str, object], path: str) -> object:
-        try:
-            return kind(**members)
-        except Exception as error:
-            # `__post_init__` has rejected the values. If some are invalid, that is only a consequence.
-            self.issues = self.issues or [f"{path}: {error}"]
-        record = object.__new__(kind)
-        for one in dataclasses.fields(kind):
-            default = one.default_factory() if callable(one.default_factory) else one.default
-            object.__setattr__(
-                record, one.name, members.get(one.name, None if default is dataclasses.MISSING else default)
-            )
-        return record
+        if is_named_tuple(node.origin):
+            return node.origin(**members)
+        return self._construct(node, members) if dataclasses.is_dataclass(node.origin) else members
 
-    def _reject(self, expected: str, value: object, path: str) -> object:
-        self.issues.append(f"{path} must be {expected}, but is {describe_type(value)}")
-        return value
+    def _construct(self, node: Node, members: dict[str, object]) -> object:
+        record, error = attempt(lambda: node.origin(**members))
+        if error is None:
+            return record
+
+        # `__post_init__` has rejected the values. If some are invalid, that is only a consequence.
+        self.issues = self.issues or [f"{node.path}: {error}"]
+        return fill_record(node.origin, members)
+
+    def _reject(self, expected: str, node: Node) -> object:
+        self.issues.append(f"{node.path} must be {expected}, but is {describe_type(node.value)}")
+        return node.value
+
+
+def fill_record(kind: Any, members: Mapping[str, object]) -> Any:
+    """Returns an instance of a dataclass without running its code."""
+    record = object.__new__(kind)
+    for one in dataclasses.fields(kind):
+        default = one.default_factory() if callable(one.default_factory) else one.default
+        object.__setattr__(record, one.name, members.get(one.name, None if default is MISSING else default))
+    return record
+
+
+def is_valid(node: Node) -> bool:
+    parser = Parser()
+    parser.parse(node)
+    return not parser.issues
+
+
+def _describe_shape(node: Node) -> str:
+    if node.is_fixed or is_named_tuple(node.origin):
+        return f"a list of {len(getattr(node.origin, '_fields', node.arguments))} elements"
+    return "a list" if node.form == "list" else "a dict"
 
 
 def describe_type(value: object) -> str:
     return "None" if value is None else _KINDS.get(type(value), f"of type {type(value).__name__}")
-
-
-def _parse_key(kind: Any, name: str) -> object:
-    """JSON has only strings as keys. One that is no `int` or `Enum` of the declared type stays a string."""
-    kind = unwrap(kind)
-    if kind is not int and not isinstance(kind, enum.EnumMeta):
-        return name
-
-    key = Parser().parse(kind, name)
-    # Another spelling, as of "1.0", would change the thing's fingerprint, and could merge two keys.
-    return key if str(convert_to_json(key)) == name else name
-
-
-def is_required(kind: Any, name: str, hint: object) -> bool:
-    if dataclasses.is_dataclass(kind):
-        return any(one.name == name and one.default is one.default_factory for one in dataclasses.fields(kind))
-    # With `from __future__ import annotations`, `__required_keys__` ignores Required and NotRequired.
-    qualifier = getattr(typing.get_origin(hint), "_name", None)
-    return qualifier == "Required" or (qualifier != "NotRequired" and name in kind.__required_keys__)
-
-
-def _allows_none(hint: object) -> bool:
-    parser = Parser()
-    parser.parse(hint, None)
-    return not parser.issues
 
 
 def convert_to_json(value: Any) -> object:

@@ -12,9 +12,9 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 from urllib.parse import quote, quote_plus, unquote
 
-from ._fields import is_model
 from ._masked_output import mask_output, replace_form
 from ._secret_outputs import is_secret_name
+from ._types import is_model
 
 _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable.
 _MIN_UNIQUE_LENGTH = 16  # A string of this length is unlikely to be in a line by chance.

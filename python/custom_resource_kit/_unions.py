@@ -1,109 +1,110 @@
-"""Finds the members of a union that a value may belong to, without validating it."""
+"""Finds the members of a union that a value may belong to, without validating it.
+
+Validity cannot decide. After a class has gained a required field, it rejects its own older values, and any class whose
+fields all have defaults accepts them.
+"""
 
 from __future__ import annotations
 
-import types
 import typing
-from collections.abc import Collection, Mapping
 from typing import Any
 
-from ._fields import find_annotation, is_root_model, list_field_names, list_metadata, match_fields, unwrap
-from ._properties import convert_to_json
-from ._wire import stringify_scalars
-
-Config = Mapping[str, object] | None
-"""The settings of the enclosing model, or None if pydantic does not parse the value."""
+from ._types import reads_raw
+from ._walk import Node
+from ._wire import parse_scalar, stringify_scalars
 
 
-def is_union(hint: Any) -> bool:
-    return typing.get_origin(unwrap(hint)) in (typing.Union, types.UnionType)
+def list_candidates(union: Node) -> list[Node]:
+    """Each row removes members.
 
-
-def list_candidates(hint: Any, value: object, config: Config) -> list[Any]:
-    """Returns the members that a dict or a list may belong to. Any other type counts as a union of one.
-
-    | the union has            | the candidates                                 |
-    |--------------------------|------------------------------------------------|
-    | a callable discriminator | the member whose `Tag` it returns              |
-    | no tag in the value      | each member that takes a dict, or a list       |
-    | a `Literal` tag          | the members that allow the value's tag, if any |
+    | a member is no candidate if                                                  |
+    |------------------------------------------------------------------------------|
+    | the value has another shape, such as a list for a class                      |
+    | the value has a `Literal` tag that does not name it                          |
+    | another one declares more of the value's own keys than this one would keep   |
+    | they tie, and another one declares more of the keys at any depth             |
+    | it is one of several classes, and would keep none of the keys                |
     """
-    members = typing.get_args(unwrap(hint)) if is_union(hint) else (hint,)
-    discriminator = _find_discriminator(hint)
-    if callable(discriminator):
-        return _ask_discriminator(discriminator, members, value)
+    members = list_named_members(union)
+    if len(members) < 2 or not isinstance(union.value, (dict, list, str)):
+        return members
 
-    leaves = [(member, leaf) for member in members for leaf in _list_leaves(member) if _takes_shape(leaf, type(value))]
+    most = max(count_keys(one) for one in members)
+    if union.value and sum(one.form == "class" for one in members) > 1:
+        most = max(most, (1, 1)) if isinstance(union.value, dict) else most
+    return [one for one in members if count_keys(one, with_undeclared=True) >= most]
+
+
+def count_keys(node: Node, *, with_undeclared: bool = False) -> tuple[int, int]:
+    """Counts the keys that classes declare: the value's own, and those at any depth.
+
+    :param with_undeclared: whether to add those that a dict keeps, or that a validator may read
+    """
+    if node.form in ("json", "union", "wrapper"):
+        members = list_named_members(node)
+        return max((count_keys(one, with_undeclared=with_undeclared) for one in members), default=(0, 0))
+    if with_undeclared and _is_open(node):
+        return len(node.value) if isinstance(node.value, dict) else 0, _count_all_keys(node.value)
+
+    own = len(node.passed) if node.form == "class" or (with_undeclared and node.form == "mapping") else 0
+    own = own if isinstance(node.value, dict) else 0
+    return own, own + sum(count_keys(one, with_undeclared=with_undeclared)[1] for one in node.passed)
+
+
+def _count_all_keys(value: object) -> int:
     if isinstance(value, dict):
-        keys = _list_tag_keys([leaf for _, leaf in leaves], value, discriminator, config)
-        leaves = [(member, leaf) for member, leaf in leaves if not keys or _is_named(leaf, value, keys, config)]
-    return [member for member in members if any(member is one for one, _ in leaves)]
+        return len(value) + sum(map(_count_all_keys, value.values()))
+    return sum(map(_count_all_keys, value)) if isinstance(value, list) else 0
 
 
-def _find_discriminator(hint: Any) -> object:
+def _is_open(node: Node) -> bool:
+    """Whether a type may keep keys that it does not declare."""
+    allows_extra = node.form == "class" and (node.inner_config or {}).get("extra") == "allow"
+    return node.takes_value and (node.form == "leaf" or allows_extra or reads_raw(node.kind, node.metadata))
+
+
+def find_discriminator(union: Node) -> Any:
     """https://docs.pydantic.dev/latest/concepts/unions/#discriminated-unions"""
-    found = next((one.discriminator for one in list_metadata(hint) if getattr(one, "discriminator", None)), None)
+    found = next((one.discriminator for one in union.metadata if getattr(one, "discriminator", None)), None)
     # A `Field` can hold a `Discriminator`, which holds the name or the function.
     return getattr(found, "discriminator", found)
 
 
-def _ask_discriminator(discriminator: Any, members: Collection[Any], value: object) -> list[Any]:
-    try:
-        tag = discriminator(value)
-    except Exception:
-        return []
-    return [member for member in members if any(getattr(one, "tag", ...) == tag for one in list_metadata(member))]
+def list_named_members(node: Node) -> list[Node]:
+    """Returns the members that take the value's shape and its tags. A class counts as a union of one."""
+    members = [node] if node.form == "class" else node.children
+    leaves = [(member, leaf) for member in members for leaf in _list_leaves(member) if leaf.takes_value]
+    keys = _list_tag_keys([leaf for _, leaf in leaves if leaf.form == "class"], find_discriminator(node))
+    return list(dict.fromkeys(member for member, leaf in leaves if not keys or _is_named(leaf, keys)))
 
 
-def _list_leaves(hint: Any) -> list[Any]:
+def _list_leaves(node: Node) -> list[Node]:
     """A member may be another union, or a root model around one."""
-    kind = unwrap(hint)
-    if is_root_model(kind):
-        return _list_leaves(find_annotation(kind, "root"))
-    return [leaf for one in typing.get_args(kind) for leaf in _list_leaves(one)] if is_union(kind) else [kind]
+    is_nested = node.form in ("json", "union", "wrapper")
+    return [leaf for one in node.children for leaf in _list_leaves(one)] if is_nested else [node]
 
 
-def _takes_shape(kind: Any, shape: type) -> bool:
-    origin = typing.get_origin(kind) or kind
-    if list_field_names(kind) is not None:
-        return shape is dict
-    if not isinstance(origin, type) or issubclass(origin, (str, bytes)) or not issubclass(origin, Collection):
-        return False
-    return shape is (dict if issubclass(origin, Mapping) else list)
-
-
-def _list_tag_keys(kinds: list[Any], value: dict[str, object], discriminator: object, config: Config) -> set[str]:
-    """Returns the properties that tell the classes apart."""
-    matches = [match_fields(kind, value, config) for kind in kinds]
+def _list_tag_keys(classes: list[Node], discriminator: object) -> set[str]:
+    """Returns the properties that distinguish the classes."""
+    fields = [field for one in classes for field in one.passed]
     if isinstance(discriminator, str):
-        return {key for one in matches if (key := one.get(discriminator))}
+        return {one.path for one in fields if one.field.name == discriminator}
 
-    literals = [_read_literals(kind, value, config) for kind in kinds]
-    keys = {key for one in literals for key in one if _is_tag(key, value[key], literals)}
-    shared = {key for key in keys if all(key in one for one in literals)}
+    literals = [one for one in fields if one.origin is typing.Literal]
+    by_path = {one.path: [other for other in literals if other.path == one.path] for one in literals}
+    shared = {path for path, found in by_path.items() if len(found) == len(classes)}
+
+    # A `Literal` with several values may be a choice, such as a version. It is a tag only if each class has it.
+    tags = {one.path for one in literals if len(one.arguments) == 1 or (one.path in shared and _is_allowed(one))}
     # A tag that only some classes have counts unless another class takes any value for it.
-    untyped = {key for one, own in zip(matches, literals, strict=True) for key in one.values() if key not in own}
-    return shared or keys - untyped
+    return tags & shared or tags - {one.path for one in fields if one.origin is not typing.Literal}
 
 
-def _is_tag(key: str, given: object, literals: list[dict[str, list[object]]]) -> bool:
-    """A `Literal` with several values may be a choice, such as a version. Then each class must have it."""
-    choices = [one[key] for one in literals if key in one]
-    if any(len(allowed) == 1 for allowed in choices):
-        return True
-    return len(choices) == len(literals) and any(stringify_scalars(given) in allowed for allowed in choices)
+def _is_named(leaf: Node, keys: set[str]) -> bool:
+    tags = [one for one in leaf.passed if one.path in keys and one.origin is typing.Literal]
+    return all(map(_is_allowed, tags)) if tags else leaf.form != "class" or _is_open(leaf)
 
 
-def _is_named(kind: Any, value: dict[str, object], keys: set[str], config: Config) -> bool:
-    tags = {key: allowed for key, allowed in _read_literals(kind, value, config).items() if key in keys}
-    return bool(tags) and all(stringify_scalars(value[key]) in allowed for key, allowed in tags.items())
-
-
-def _read_literals(kind: Any, value: dict[str, object], config: Config) -> dict[str, list[object]]:
-    """Returns the allowed values of each property whose field is a `Literal`."""
-    hints = {key: unwrap(find_annotation(kind, name)) for name, key in match_fields(kind, value, config).items() if key}
-    return {
-        key: [stringify_scalars(convert_to_json(one)) for one in typing.get_args(hint)]
-        for key, hint in hints.items()
-        if typing.get_origin(hint) is typing.Literal
-    }
+def _is_allowed(literal: Node) -> bool:
+    allowed = [stringify_scalars(getattr(one, "value", one)) for one in literal.arguments]
+    return any(stringify_scalars(one) in allowed for one in (literal.value, parse_scalar(literal.value)))

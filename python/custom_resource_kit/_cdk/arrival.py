@@ -9,8 +9,9 @@ import enum
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from .._fields import find_key, is_root_model, match_fields
+from .._fields import find_key, match_fields
 from .._properties import convert_to_json
+from .._types import is_root_model
 from .conversion import is_instance, list_members
 from .receiving import receive
 from .spelling import has_spelling, is_url

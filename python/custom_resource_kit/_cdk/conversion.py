@@ -7,8 +7,9 @@ import enum
 from collections.abc import Mapping
 from typing import Any
 
-from .._fields import is_model, is_root_model, list_accepted_names, list_field_names
+from .._fields import list_fields
 from .._properties import convert_to_json
+from .._types import is_model, is_root_model
 from .spelling import has_spelling, sort_elements, spell_scalar
 
 
@@ -57,5 +58,4 @@ def list_members(instance: object) -> dict[str, object]:
 
 def list_property_names(kind: Any) -> dict[str, str]:
     """Returns the name under which a class accepts each of its fields, which may be an alias."""
-    config = kind.model_config if is_model(kind) else None
-    return {name: list_accepted_names(kind, name, config)[0] for name in list_field_names(kind) or []}
+    return {field.name: field.routes[0][0] for field in list_fields(kind)}

@@ -8,7 +8,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from .._fields import is_model
+from .._types import is_model
 from .conversion import is_instance, list_members, list_property_names
 
 

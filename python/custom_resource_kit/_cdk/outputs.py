@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import types
 import typing
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from cdk_custom_resource_kit import OutputType, TypedCustomResource
 
-from .._fields import find_annotation, unwrap
-from .._properties import is_required
+from .._fields import Field, list_fields
+from .._types import is_union, unwrap
 
 _SCALARS = {str: OutputType.STRING, int: OutputType.NUMBER, float: OutputType.NUMBER, bool: OutputType.BOOLEAN}
 
@@ -27,25 +27,23 @@ class Output(NamedTuple):
     is_optional: bool
 
 
-def list_outputs(kind: type, names: Iterable[str]) -> dict[str, Output]:
-    return {name: _read_output(kind, name) for name in names}
+def list_outputs(kind: type) -> dict[str, Output]:
+    return {field.name: _read_output(kind, field) for field in list_fields(kind)}
 
 
-def _read_output(kind: type, name: str) -> Output:
-    annotation = find_annotation(kind, name)
-    hint = unwrap(annotation)
-    is_union = typing.get_origin(hint) in (typing.Union, types.UnionType)
-    options = typing.get_args(hint) if is_union else (hint,)
+def _read_output(kind: type, field: Field) -> Output:
+    hint, _ = unwrap(field.hint)
+    options = typing.get_args(hint) if is_union(hint) else (hint,)
 
-    found = {_find_type(unwrap(option)) for option in options if option is not types.NoneType}
+    found = {_find_type(unwrap(option)[0]) for option in options if option is not types.NoneType}
     output_type = found.pop() if len(found) == 1 else None
     if output_type is None:
         raise TypeError(
-            f"The output {kind.__name__}.{name} must be a str, int, float, bool or list[str], but is {hint}. "
+            f"The output {kind.__name__}.{field.name} must be a str, int, float, bool or list[str], but is {hint}. "
             "Declare one of those, and give each member of a nested value its own output."
         )
 
-    is_omittable = hasattr(kind, "__required_keys__") and not is_required(kind, name, annotation)
+    is_omittable = hasattr(kind, "__required_keys__") and not field.is_required
     return Output(output_type, is_optional=is_omittable or types.NoneType in options)
 
 
@@ -54,7 +52,7 @@ def _find_type(hint: Any) -> OutputType | None:
     if origin is typing.Literal:
         return _SCALARS.get(type(arguments[0]))
     if origin in (list, Sequence):
-        return OutputType.STRING_LIST if [unwrap(element) for element in arguments] == [str] else None
+        return OutputType.STRING_LIST if [unwrap(element)[0] for element in arguments] == [str] else None
     return _SCALARS.get(hint)
 
 

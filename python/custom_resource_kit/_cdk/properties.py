@@ -9,8 +9,11 @@ from typing import Any, NamedTuple
 
 from aws_cdk import Aws
 
-from .._fields import Renamer, is_model, match_fields
-from .._properties import Parser, convert_to_json, describe_type, is_required
+from .._fields import match_fields
+from .._properties import Parser, convert_to_json, describe_type
+from .._types import is_model
+from .._validation import Renamer, attempt
+from .._walk import Node
 from .arrival import Arrival, list_arrivals
 from .conversion import Converter, list_members, list_property_names
 from .defaults import may_differ_in_each_run
@@ -35,7 +38,7 @@ class Prepared(NamedTuple):
     other_classes: Sequence[Arrival] = ()
     """The instances that would reach the handler as another class."""
     plain_secrets: Sequence[str] = ()
-    """The paths of the values that the template shows, although their fields are secrets."""
+    """The paths of the values whose fields are secrets."""
 
 
 def prepare_properties(kind: type, given: Mapping[str, object], tags_property: str | None) -> Prepared:
@@ -47,7 +50,7 @@ def prepare_properties(kind: type, given: Mapping[str, object], tags_property: s
     # Aspects add the tags later, so they are as unknown as a token.
     tagged = properties if tags_property is None else {**properties, tags_property: Aws.NO_VALUE}
     parser = _ParserOfTokens()
-    parser.parse(kind, tagged)
+    parser.parse(Node(kind, tagged))
     if issues := [*(f"{path} is not declared" for path in parser.ignored), *parser.issues]:
         return Prepared(properties, issues)
 
@@ -112,13 +115,13 @@ class _CheckingConverter(Converter):
             return converted
 
         parser = Parser()
-        received = parser.parse(kind, converted)
+        received = parser.parse(Node(kind, converted))
         if parser.issues:
             return converted
 
         # pydantic has not validated the defaults, so only the fields that were set can be compared.
         for name in sorted(record.model_fields_set) if is_model(kind) else fields:
-            if convert_to_json(getattr(received, name)) != convert_to_json(getattr(record, name)):
+            if Converter().convert(getattr(received, name), path) != Converter().convert(getattr(record, name), path):
                 self.issues.append(f"{path}.{name} would change when the handler parses it again (pass a dict)")
         return converted
 
@@ -139,42 +142,45 @@ def _is_none_if_omitted(kind: Any, name: str) -> bool:
     if is_model(kind):
         return kind.model_fields[name].default is None
     if dataclasses.is_dataclass(kind):
-        return is_required(kind, name, None) or kind.__dataclass_fields__[name].default is None
+        field = kind.__dataclass_fields__[name]
+        return field.default is field.default_factory or field.default is None
     return True
 
 
 class _ParserOfTokens(Parser):
     """Accepts any token. The validators of a class that contains one wait for the deployment."""
 
-    def parse(self, kind: Any, value: Any, path: str = "properties") -> Any:
-        return value if is_token(value) else super().parse(kind, value, path)
+    def parse(self, node: Node) -> Any:
+        return node.value if is_token(node.value) else super().parse(node)
 
-    def _construct(self, kind: Any, members: dict[str, object], path: str) -> object:
+    def _list_candidates(self, union: Node) -> list[Node]:
+        """A token may be a tag, or stand for a part with keys."""
+        members = [one for one in union.children if one.takes_value]
+        return members if contains_token(union.value) else super()._list_candidates(union)
+
+    def _construct(self, node: Node, members: dict[str, object]) -> object:
         has_token = contains_token(convert_to_json(members))
-        return members if has_token else super()._construct(kind, members, path)
+        return members if has_token else super()._construct(node, members)
 
-    def _parse_model(self, kind: Any, given: dict[str, object], path: str) -> object:
-        if not contains_token(given):
-            return super()._parse_model(kind, given, path)
+    def _parse_model(self, node: Node) -> object:
+        if not contains_token(node.value):
+            return super()._parse_model(node)
 
-        for name, key in match_fields(kind, given).items():
-            if key is None and kind.model_fields[name].is_required():
-                self.issues.append(f"{path}.{name} is missing")
-
-        renamed = Renamer(self.ignored).rename(kind, given, path)
-        literals = {key: member for key, member in renamed.items() if not contains_token(member)}
-        for error in _list_type_errors(kind, literals):
-            self.issues.append(f"{'.'.join(map(str, (path, *error['loc'])))}: {error['msg']}")
-        return given
+        renamed = Renamer(may_validate=False, ignored=self.ignored).rename(node)
+        if node.form == "class":
+            self.issues += [
+                f"{one.path} is missing" for one in node.children if one.field.is_required and not one.route
+            ]
+            literals = {key: member for key, member in renamed.items() if not contains_token(member)}
+            for error in _list_type_errors(node.kind, literals):
+                self.issues.append(f"{'.'.join(map(str, (node.path, *error['loc'])))}: {error['msg']}")
+        return node.value
 
 
 def _list_type_errors(kind: Any, literals: dict[str, object]) -> list[Any]:
     """Validates some of a model's fields. Only pydantic's own errors count, because a validator may need the others."""
-    try:
-        kind.model_validate(literals)
-    except Exception as failure:
-        errors = failure.errors() if hasattr(failure, "errors") else []
-        # A `PydanticCustomError` has no URL.
-        built_in = [error for error in errors if "url" in error and error["type"] not in _VALIDATOR_ERRORS]
-        return [error for error in built_in if error["loc"] and error["loc"][0] in literals]
-    return []
+    failure = attempt(lambda: kind.model_validate(literals)).error
+    errors = failure.errors() if hasattr(failure, "errors") else []
+    # A `PydanticCustomError` has no URL.
+    built_in = [error for error in errors if "url" in error and error["type"] not in _VALIDATOR_ERRORS]
+    return [error for error in built_in if error["loc"] and error["loc"][0] in literals]

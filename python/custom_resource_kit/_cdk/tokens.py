@@ -9,9 +9,6 @@ from aws_cdk import Token
 _PLACEHOLDER = re.compile(r"-1\.\d{10,16}e\+289|\{\{resolve:|dummy-value-for-")
 """What `Token.is_unresolved` misses in a string: a number token, a dynamic reference, and a lookup's first result."""
 
-_STRING_TOKEN = re.compile(r"\$\{Token\[[^\]]+\]\}")
-_DYNAMIC_REFERENCE = re.compile(r"\{\{resolve:.*?\}\}")
-
 _INTRINSIC = re.compile(r"Ref|Fn::.+")
 
 
@@ -29,17 +26,6 @@ def is_token(value: object) -> bool:
 def contains_token(value: object) -> bool:
     members = value.values() if isinstance(value, dict) else value if isinstance(value, (list, tuple)) else ()
     return is_token(value) or any(contains_token(member) for member in members)
-
-
-def has_literal(value: object) -> bool:
-    """Whether the template shows some of a value itself, and not only where CloudFormation finds it."""
-    if isinstance(value, str):
-        return _DYNAMIC_REFERENCE.sub("", _STRING_TOKEN.sub("", value)) != ""
-    if value is None or is_token(value):
-        return False
-    if isinstance(value, (dict, list)):
-        return any(map(has_literal, value.values() if isinstance(value, dict) else value))
-    return True
 
 
 def is_jsii_object(value: object) -> bool:

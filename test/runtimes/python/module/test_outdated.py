@@ -12,7 +12,7 @@ from support import CONTEXT, an_event
 
 pytest.importorskip("pydantic_core", exc_type=ImportError)
 import pydantic
-from pydantic import AliasChoices, AliasPath, BaseModel, Discriminator, Field, RootModel, Tag, create_model
+from pydantic import AliasChoices, AliasPath, BaseModel, Discriminator, Field, HttpUrl, RootModel, Tag, create_model
 from pydantic.alias_generators import to_camel
 from typing_extensions import NotRequired, TypeAliasType, TypedDict
 
@@ -25,6 +25,14 @@ def delete(kind: type, properties: dict[str, object]) -> Any:
     response = handler(an_event("Delete", properties, PhysicalResourceId="a"), CONTEXT)
     assert response["Status"] == "SUCCESS", response
     return deleted[0]
+
+
+def fail_to_delete(kind: type, properties: dict[str, object]) -> str:
+    handler, deleted = Handler(kind), []
+    handler.delete(deleted.append)
+    response = handler(an_event("Delete", properties, PhysicalResourceId="a"), CONTEXT)
+    assert (response["Status"], deleted) == ("FAILED", [])
+    return response["Reason"]
 
 
 def delete_value(hint: object, value: object, field: object = ...) -> Any:
@@ -261,12 +269,12 @@ UNIONS = [
 def test_a_union_gets_the_member_that_its_tag_names_and_no_other(union: Any) -> None:
     removed, untagged = {"kind": "stream", "name": "c"}, {"name": "d"}
 
-    received = delete_value(
-        list[union], [{"kind": "queue", "name": "a"}, {"kind": "topic", "name": "b"}, removed, untagged]
-    )
+    received = delete_value(list[union], [{"kind": "queue", "name": "a"}, {"kind": "topic", "name": "b"}])
+    reason = fail_to_delete(create_model("Properties", value=(list[union], ...)), {"value": [removed, untagged]})
 
     queue = Queue.model_construct(kind="queue", name="a", new=None, newer=None)
-    assert received == [queue, Topic(kind="topic", name="b"), removed, untagged]
+    assert received == [queue, Topic(kind="topic", name="b")]
+    assert "the class of properties.value[0], properties.value[1], so" in reason
 
 
 @pytest.mark.parametrize("decorate", [lambda kind: kind, dataclasses.dataclass])
@@ -275,9 +283,10 @@ def test_outside_a_model_the_tag_also_wins_over_the_member_with_fewer_issues(dec
     queue, topic = (decorate(type("Target", bases, {"__annotations__": one.__annotations__})) for one in (Queue, Topic))
     kind = dataclasses.make_dataclass("Properties", [("targets", list[topic | queue])])
 
-    received = delete(kind, {"targets": [{"kind": one, "name": "a"} for one in ("queue", "fanout", "stream")]})
+    received = delete(kind, {"targets": [{"kind": one, "name": "a"} for one in ("queue", "fanout")]})
 
-    assert [type(one) for one in received.targets] == [queue, topic, dict]
+    assert [type(one) for one in received.targets] == [queue, topic]
+    assert "properties.targets[0]" in fail_to_delete(kind, {"targets": [{"kind": "stream", "name": "a"}]})
 
 
 def test_the_discriminator_of_a_field_wins_over_a_member_that_would_be_valid() -> None:
@@ -313,16 +322,25 @@ def test_nested_tags_are_followed_through_aliases_and_root_models() -> None:
 @pytest.mark.parametrize(
     ("hint", "given"),
     [
-        (Untagged | Cluster, {"name": "a"}),
+        (Untagged | Queue, {"name": "a"}),
+        (Untagged | Cluster, {"other": "a"}),
+        (Untagged | HttpUrl, [{"name": "a"}]),
+        (list[Untagged], {"name": "a"}),
         (Queue, {"kind": "topic", "name": "a"}),
         (Queue | None, {"kind": "topic", "name": "a"}),
         (list[Queue] | list[Untagged], [{"name": "a"}]),
         (tuple[Untagged, Untagged], [{"name": "a"}]),
         (set[Queue], [{"kind": "topic"}]),
-        (Server, "db.example"),
     ],
 )
-def test_a_value_whose_class_would_be_a_guess_stays_as_it_is(hint: object, given: object) -> None:
+def test_a_delete_fails_if_the_class_of_a_value_would_be_a_guess(hint: object, given: object) -> None:
+    reason = fail_to_delete(create_model("Properties", value=(hint, ...)), {"value": given})
+
+    assert reason.startswith("Cannot determine the class of properties.value")
+
+
+@pytest.mark.parametrize(("hint", "given"), [(Server, "db.example"), (str, {"host": "db"}), (int, ["1"])])
+def test_any_other_invalid_value_stays_as_it_is(hint: object, given: object) -> None:
     assert delete_value(hint, given) == given
 
 

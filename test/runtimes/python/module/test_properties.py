@@ -94,7 +94,7 @@ def test_a_value_gets_its_declared_type(kind: object, given: object, expected: o
         (list[Column], [{"name": "a", "is_key": "hunter2"}], r"value\[0\].is_key must be a boolean"),
         (Column, {"title": "hunter2"}, r"value.name is missing \(the stack passes title\)"),
         (Table, {"name": "a", "size": 0}, "size must be positive"),
-        (date | None, "2026-01-31", "not JSON"),
+        (tuple[int, int], [1], "must be a list of 2 elements"),
     ],
 )
 def test_an_invalid_value_is_named_but_not_quoted(kind: object, given: object, issue: str) -> None:
@@ -146,6 +146,14 @@ def test_an_update_has_the_old_properties_and_the_changed_names() -> None:
 def test_a_wrong_declaration_fails_at_import(kind: Any, replace_on: Any) -> None:
     with pytest.raises(TypeError):
         Handler(kind, replace_on=replace_on)
+
+
+@pytest.mark.parametrize(
+    ("hint", "path"), [(date | None, "value"), (dict[str, list[set[str]]], r"value\.\*\[0\]"), (bytes, "value")]
+)
+def test_a_type_that_only_pydantic_parses_fails_at_import(hint: object, path: str) -> None:
+    with pytest.raises(TypeError, match=rf"^properties\.{path} is declared as .* or use a pydantic model"):
+        Handler(make_dataclass("Properties", [("value", hint)]))
 
 
 class Level(enum.Enum):

@@ -1,8 +1,8 @@
-"""The warning for a plain value in a field that pydantic treats as a secret."""
+"""The error for a value in a field that pydantic treats as a secret."""
 
 import dataclasses
 import json
-from typing import Annotated, Literal
+from typing import Annotated, Generic, Literal, NamedTuple, TypeVar
 
 import boto3
 import pytest
@@ -13,11 +13,13 @@ from custom_resource_kit import Handler, ReadResult
 from custom_resource_kit.testing import LocalResource
 from defined import add, read_properties, receive
 from moto import mock_aws
-from pydantic import AliasPath, BaseModel, Field, RootModel, Secret, SecretBytes, SecretStr, create_model
+from pydantic import AliasPath, BaseModel, Field, Json, RootModel, Secret, SecretBytes, SecretStr, create_model
 from typing_extensions import NotRequired, TypeAliasType, TypedDict
 
 PLAIN = "hunter2"
 TOKEN = Fn.import_value("Password")
+T = TypeVar("T")
+OneOrMany = TypeAliasType("OneOrMany", T | list[T], type_params=(T,))
 
 
 def a_model(hint):
@@ -55,6 +57,16 @@ class LoginDict(TypedDict):
     password: NotRequired[SecretStr]
 
 
+class LoginTuple(NamedTuple):
+    user: str
+    password: SecretStr
+
+
+@dataclasses.dataclass
+class Box(Generic[T]):
+    content: T
+
+
 class Pin(Secret[int]): ...
 
 
@@ -75,7 +87,7 @@ class SecretReference:
         (TypeAliasType("Key", Annotated[SecretStr | None, "note"]), PLAIN, [""]),
         (SecretStr | SecretBytes | Login, PLAIN, [""]),
         (SecretStr, f"postgres://ann:{PLAIN}@{TOKEN}", [""]),
-        (list[SecretStr], [TOKEN, PLAIN], ["[1]"]),
+        (list[SecretStr], [TOKEN, PLAIN], ["[0]", "[1]"]),
         (list[SecretStr], [f"{PLAIN}{TOKEN}"], ["[0]"]),
         (tuple[str, SecretStr], ("ann", PLAIN), ["[1]"]),
         (dict[SecretStr, SecretStr], {PLAIN: PLAIN}, [""]),
@@ -83,25 +95,34 @@ class SecretReference:
         (RootModel[list[SecretStr]], [PLAIN], ["[0]"]),
         (Reference | Login, {"kind": "login", "api_key": PLAIN}, [".api_key"]),
         (Reference | Login, {"kind": TOKEN, "api_key": PLAIN}, [".api_key"]),
-        (Aliased, {"one": PLAIN, "more": {"keys": ["a", PLAIN]}}, [".one", ".more.keys.1"]),
+        (Aliased, {"one": PLAIN, "more": {"keys": ["a", PLAIN]}}, [".one", ".more.keys[1]"]),
         (LoginClass, LoginClass(PLAIN), [".password"]),
-        (LoginClass, {"password": TOKEN, "code": PLAIN}, [".code"]),
+        (LoginClass, {"password": TOKEN, "code": PLAIN}, [".password", ".code"]),
         (LoginDict, {"password": PLAIN}, [".password"]),
         (Reference | Login, {"kind": "reference", "api_key": "arn"}, []),
         (SecretStr | Reference, {"kind": "reference", "api_key": "arn"}, []),
         (SecretStr | Literal["generate"], "generate", []),
         (SecretStr | bool, False, []),
         (SecretReference, SecretReference("arn"), []),
-        (SecretStr, "", []),
-        (SecretStr, TOKEN, []),
-        (SecretStr, Token.as_any(TOKEN), []),
-        (SecretStr, {"Ref": "AWS::StackName"}, []),
-        (SecretStr, f"{{{{resolve:ssm:/{TOKEN}/key}}}}", []),
-        (list[SecretStr], Fn.split(",", TOKEN), []),
-        (Secret[int], Token.as_number(TOKEN), []),
+        (Login | str, TOKEN, []),
+        (list[SecretStr], [], []),
+        (SecretStr, Fn.join("-", [PLAIN, TOKEN]), [""]),
+        (SecretStr, Fn.sub(PLAIN + "-${AWS::Region}"), [""]),
+        (SecretStr | None, Token.as_any(TOKEN), [""]),
+        (SecretStr, {"Fn::Sub": PLAIN}, [""]),
+        (SecretStr, f"{{{{resolve:ssm:/{TOKEN}/key}}}}", [""]),
+        (list[SecretStr], Fn.split(",", TOKEN), [""]),
+        (Secret[int], Token.as_number(TOKEN), [""]),
+        (Login | None, Fn.condition_if("IsLive", {"api_key": PLAIN}, {}), [""]),
+        (OneOrMany[SecretStr], [PLAIN], ["[0]"]),
+        (LoginTuple, LoginTuple("ann", PLAIN), ["[1]"]),
+        (LoginTuple, {"user": "ann", "password": PLAIN}, [".password"]),
+        (Box[SecretStr], {"content": PLAIN}, [".content"]),
+        (Json[Login], json.dumps({"apiKey": PLAIN}), [".apiKey"]),
+        (Json[Login] | None, Fn.to_json_string({"api_key": PLAIN, "user": TOKEN}), [""]),
     ],
 )
-def test_a_plain_value_for_a_secret_is_reported_at_any_depth_and_not_shown(stack, hint, value, paths):
+def test_any_value_for_a_secret_is_reported_at_any_depth_and_not_shown(stack, hint, value, paths):
     add(stack, a_model(hint), value=value)
 
     warnings = list_warnings(stack)
@@ -118,10 +139,10 @@ def test_the_warning_changes_no_property_and_can_be_acknowledged(stack):
 
     assert read_properties(stack) == {"login": {"api_key": PLAIN}}
     assert list_warnings(stack) == [
-        "properties.value is declared as a secret, but the template shows the value that you pass. Declare a str, pass "
-        "the ARN of a secret instead, and read it in the handler. If the value has been deployed, put the ARN in a new "
-        "field, make both optional, and rotate the value after that deployment: under replace_on, it can replace "
-        "the thing, whose Delete gets the old field. If the value is no secret, acknowledge this. "
+        "properties.value is declared as a secret, but the template or the stack's events can show its value. Declare "
+        "a str, pass the ARN of a secret instead, and read it in the handler. If the value has been deployed, put the "
+        "ARN in a new field, make both optional, and rotate the value after that deployment: under replace_on, it can "
+        "replace the thing, whose Delete gets the old field. If the value is no secret, acknowledge this. "
         "[ack: cdk-custom-resource-kit:secretInTemplate]"
     ]
 

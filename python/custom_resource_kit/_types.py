@@ -1,0 +1,110 @@
+"""Reads type hints, without importing pydantic, which the handler may lack."""
+
+from __future__ import annotations
+
+import functools
+import sys
+import types
+import typing
+from typing import Any
+
+
+def is_model(kind: object) -> bool:
+    return hasattr(kind, "model_validate")
+
+
+def is_root_model(kind: object) -> bool:
+    return getattr(kind, "__pydantic_root_model__", False)
+
+
+def is_named_tuple(kind: object) -> bool:
+    return isinstance(kind, type) and issubclass(kind, tuple) and hasattr(kind, "_fields")
+
+
+def is_union(kind: object) -> bool:
+    return typing.get_origin(kind) in (typing.Union, types.UnionType)
+
+
+def find_qualifier(hint: object) -> str | None:
+    """The qualifiers come from typing_extensions in older versions of Python."""
+    name = getattr(typing.get_origin(hint), "_name", None)
+    return name if name in ("Required", "NotRequired", "ReadOnly") else None
+
+
+def unwrap(hint: Any) -> tuple[Any, list[Any]]:
+    """Returns the type behind aliases, type variables and qualifiers, and the arguments of each `Annotated`."""
+    origin, arguments = typing.get_origin(hint) or hint, typing.get_args(hint)
+    if origin is typing.Annotated or find_qualifier(hint):
+        kind, metadata = unwrap(arguments[0])
+        return kind, [*reversed(arguments[1:]), *metadata]
+    if isinstance(hint, typing.TypeVar):
+        default: Any = getattr(hint, "has_default", bool)() and getattr(hint, "__default__", None)
+        return unwrap(default or hint.__bound__ or typing.cast("Any", typing.Union)[hint.__constraints__ or Any])
+    if hasattr(origin, "__supertype__"):
+        return unwrap(origin.__supertype__)
+    if hasattr(origin, "__value__"):
+        return unwrap(read_hints(hint).get("value", origin.__value__))
+    return hint, []
+
+
+def read_hints(hint: Any) -> dict[str, Any]:
+    """Returns the types of a class's fields, or an alias's `value`, with the arguments in place of type variables.
+
+    Returns nothing if a type has a name that only a function's scope defines.
+    """
+    owner = typing.get_origin(hint) or hint
+    try:
+        hints = dict(_evaluate_hints(owner))
+    except NameError:
+        return {}
+
+    for base in vars(owner).get("__orig_bases__", ()) if isinstance(owner, type) else ():
+        if typing.get_args(base):
+            unbound = read_hints(typing.get_origin(base))
+            hints |= {name: one for name, one in read_hints(base).items() if hints.get(name) == unbound[name]}
+
+    given = dict(zip(getattr(owner, "__parameters__", ()), typing.get_args(hint), strict=False))
+    return {name: _substitute(one, given) for name, one in hints.items()} if given else hints
+
+
+@functools.lru_cache(maxsize=1024)
+def _evaluate_hints(owner: Any) -> dict[str, Any]:
+    variables = {one.__name__: one for one in getattr(owner, "__type_params__", ())} or None
+    if isinstance(owner, type):
+        return typing.get_type_hints(owner, localns=variables, include_extras=True)
+
+    alias = types.SimpleNamespace(__annotations__={"value": owner.__value__})
+    scope = getattr(sys.modules.get(owner.__module__), "__dict__", {})
+    return typing.get_type_hints(alias, scope, {**(variables or {}), owner.__name__: owner}, include_extras=True)
+
+
+def _substitute(hint: Any, given: dict[Any, Any]) -> Any:
+    """Subscripting the whole type would miss the variables of a generic model, as in `list[Page[T]]`."""
+    if isinstance(hint, typing.TypeVar):
+        return given.get(hint, hint)
+
+    origin: Any = typing.Union if is_union(hint) else typing.get_origin(hint) or hint
+    parts = typing.get_args(hint) or getattr(hint, "__pydantic_generic_metadata__", {}).get("parameters", ())
+    arguments = tuple(_substitute(one, given) for one in parts)
+    return origin[arguments if len(arguments) > 1 else arguments[0]] if arguments else hint
+
+
+def reads_raw(kind: Any, metadata: list[Any]) -> bool:
+    """Whether a validator gets the whole value unparsed: https://docs.pydantic.dev/latest/concepts/validators/"""
+    return (
+        any(type(one).__name__ in ("BeforeValidator", "WrapValidator", "PlainValidator") for one in metadata)
+        or getattr(kind, "__pydantic_custom_init__", False)
+        or any(
+            one.info.mode != "after" for one in list_validators(kind, "model_validators", "root_validators").values()
+        )
+    )
+
+
+def reads_field_raw(kind: Any, name: str) -> bool:
+    validators = list_validators(kind, "validators", "field_validators").values()
+    return any(one.info.mode != "after" and {name, "*"} & set(one.info.fields) for one in validators)
+
+
+def list_validators(kind: Any, *groups: str) -> dict[str, Any]:
+    decorators = getattr(typing.get_origin(kind) or kind, "__pydantic_decorators__", None)
+    return {key: one for group in groups for key, one in getattr(decorators, group, {}).items()}

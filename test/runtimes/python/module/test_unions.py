@@ -1,0 +1,237 @@
+"""Which class of a union a value gets, in a dataclass and in a model. `Snapshot` has gained the field `vault`."""
+
+import dataclasses
+import json
+from typing import Annotated, Any, Generic, Literal, TypeVar
+
+import pytest
+from custom_resource_kit import Handler, NamedHandler, ReadResult
+from custom_resource_kit.testing import DeploymentFailed, LocalResource
+from support import CONTEXT, an_event
+
+pytest.importorskip("pydantic_core", exc_type=ImportError)
+import pydantic
+from pydantic import AliasPath, BaseModel, BeforeValidator, Field, Json, Secret, create_model
+from pydantic.alias_generators import to_camel
+from test_outdated import delete, fail_to_delete
+from test_pydantic import parse
+from typing_extensions import TypeAliasType
+
+
+def a_dataclass(class_name: str, **fields: tuple[Any, ...]) -> Any:
+    return dataclasses.make_dataclass(class_name, [(name, *one) for name, one in fields.items()])
+
+
+def a_model(class_name: str, **fields: tuple[Any, ...]) -> Any:
+    return create_model(class_name, **{name: (*one, ...)[:2] for name, one in fields.items()})
+
+
+each_form = pytest.mark.parametrize(
+    ("outer", "inner"),
+    [(a_dataclass, a_dataclass), (a_dataclass, a_model), (a_model, a_dataclass), (a_model, a_model)],
+)
+
+
+def declare(inner: Any) -> tuple[Any, Any]:
+    return inner("Snapshot", name=(str,), vault=(str,)), inner("Discard", force=(bool, False))
+
+
+@each_form
+@pytest.mark.parametrize("place", ["field", "list", "member"])
+def test_a_delete_gets_the_class_that_declares_the_keys_and_a_create_fails(outer: Any, inner: Any, place: str) -> None:
+    snapshot, discard = declare(inner)
+    hint, given, read = {
+        "field": (discard | snapshot, {"name": "last"}, lambda value: value),
+        "list": (list[discard] | list[snapshot], [{"name": "last"}], lambda value: value[0]),
+        "member": (
+            inner("Drop", then=(discard,)) | inner("Keep", then=(snapshot,)),
+            {"then": {"name": "last"}},
+            lambda value: value.then,
+        ),
+    }[place]
+    kind = outer("Volume", on_delete=(hint,))
+
+    received = read(delete(kind, {"onDelete": given}).on_delete)
+
+    assert (type(received), received.name, received.vault) == (snapshot, "last", None)
+    with pytest.raises(DeploymentFailed, match=r"invalid: properties\.onDelete\S*\.vault"):
+        parse(kind, {"onDelete": given})
+
+
+@each_form
+def test_the_value_of_a_removed_class_gets_no_other(outer: Any, inner: Any) -> None:
+    kind = outer("Volume", on_delete=(inner("Keep") | declare(inner)[1],))
+
+    assert "the class of properties.on_delete," in fail_to_delete(kind, {"on_delete": {"name": "last"}})
+    with pytest.raises(DeploymentFailed, match=r"properties\.on_delete fits no class of its union"):
+        parse(kind, {"on_delete": {"name": "last"}})
+
+
+@each_form
+def test_a_class_that_has_lost_a_field_keeps_its_values(outer: Any, inner: Any) -> None:
+    archive = inner("Archive", target=(inner("Vault", name=(str,)),))
+    kind = outer("Volume", on_delete=(inner("Overwrite", target=(str,)) | archive,))
+
+    assert type(parse(kind, {"on_delete": {"target": {"name": "cold", "zone": "east"}}}).on_delete) is archive
+
+
+@each_form
+@pytest.mark.parametrize("other", [dict[str, Any], Any])
+def test_a_member_that_takes_any_dict_stays_a_candidate(outer: Any, inner: Any, other: Any) -> None:
+    tagged = inner("Tagged", kind=(Literal["a"],), size=(int,))
+    kind = outer("Volume", value=(tagged | TypeAliasType("Other", other),))
+
+    assert parse(kind, {"value": {"kind": "b", "size": 1}}).value == {"kind": "b", "size": 1}
+
+
+@pytest.mark.parametrize("repairs", [False, True])
+def test_a_validator_around_the_union_may_add_the_new_field(repairs: bool) -> None:
+    snapshot, discard = declare(a_model)
+
+    class Volume(BaseModel):
+        on_delete: discard | snapshot
+
+        @pydantic.model_validator(mode="before")
+        @classmethod
+        def add_vault(cls, given: dict[str, Any]) -> dict[str, Any]:
+            given["on_delete"].update({"vault": "default"} if repairs else {})
+            return given
+
+    received = delete(Volume, {"on_delete": {"name": "last"}}).on_delete
+
+    assert (type(received), received.vault) == (snapshot, "default" if repairs else None)
+
+
+def test_a_validator_may_convert_the_tag() -> None:
+    hot, cold = (
+        a_model(name, kind=(Annotated[Literal[name], BeforeValidator(str.lower)],), keep_days=(int, 1))
+        for name in ("hot", "cold")
+    )
+
+    assert parse(a_model("Store", tier=(hot | cold,)), {"tier": {"kind": "COLD", "keepDays": 365}}).tier == cold(
+        kind="cold", keep_days=365
+    )
+
+
+def test_the_names_are_those_of_the_class_that_pydantic_chooses() -> None:
+    sized = a_model("Sized", size=(int,), keepDays=(int, 1))
+    named = a_model("Named", size=(str,), keep_days=(int, 1))
+
+    received = parse(a_model("Store", tier=(sized | named,)), {"tier": {"size": "large", "keepDays": 365}}).tier
+
+    assert received == named(size="large", keep_days=365)
+
+
+T = TypeVar("T")
+
+
+class Rule(BaseModel):
+    kind: Literal["rule"] = "rule"
+    keep_days: int = 1
+
+
+@dataclasses.dataclass
+class Window:
+    keep_days: int = 1
+
+
+@dataclasses.dataclass
+class Box(Generic[T]):
+    content: T
+
+
+class Page(BaseModel, Generic[T]):
+    items: list[T]
+
+
+class Aliased(BaseModel, alias_generator=to_camel):
+    window: Window
+
+
+class Flat(BaseModel):
+    rule: Rule = Field(validation_alias=AliasPath("more", "first_rule"))
+
+
+GIVEN = {"kind": "rule", "KeepDays": 365}
+Tagged = Annotated[Rule | a_model("Other", kind=(Literal["other"],)), Field(discriminator="kind")]
+Tree = TypeAliasType("Tree", "list[Tree] | Rule")
+
+
+@pytest.mark.parametrize(
+    ("hint", "given", "read"),
+    [
+        (Tagged | None, GIVEN, lambda value: value),
+        (TypeAliasType("Pages", list[Page[T]], type_params=(T,))[Rule], [{"items": [GIVEN]}], lambda v: v[0].items[0]),
+        (Box[Rule], {"content": GIVEN}, lambda value: value.content),
+        (TypeVar("Bound", bound=Rule), GIVEN, lambda value: value),
+        (Tree, [[GIVEN]], lambda value: value[0][0]),
+        (Json[Rule] | None, json.dumps(GIVEN), lambda value: value),
+        (Secret[Rule], GIVEN, lambda value: value.get_secret_value()),
+        (Aliased, {"window": {"keep_days": 365}}, lambda value: value.window),
+        (Flat, {"More": {"firstRule": GIVEN}}, lambda value: value.rule),
+    ],
+)
+def test_another_spelling_never_gets_the_default(hint: Any, given: object, read: Any) -> None:
+    assert read(parse(a_model("Properties", value=(hint,)), {"value": given}).value).keep_days == 365
+
+
+def test_a_dataclass_gets_the_type_argument_of_its_base() -> None:
+    @dataclasses.dataclass
+    class Windows(Box[list[Window]]): ...
+
+    assert parse(Windows, {"content": [{"keepDays": 365}]}) == Windows([Window(365)])
+
+
+def test_a_thing_that_was_created_with_the_default_is_not_replaced_when_it_gets_its_value() -> None:
+    def define(kind: Any) -> None:
+        handlers.append(Handler(kind, replace_on=["rule"]))
+        handlers[-1].apply(lambda request: applied.append(request.properties.rule.keep_days))
+        handlers[-1].read(lambda _: ReadResult(properties={"rule": Rule()}))
+        handlers[-1].delete(deleted.append)
+
+    handlers, applied, deleted = [], [], []
+    resource = LocalResource(lambda event, context: handlers[-1](event, context))
+    # As in 0.11.0, which dropped the property.
+    define(a_model("Properties", rule=(Annotated[Rule, BeforeValidator(lambda _: {})],), note=(str,)))
+    resource.create(rule=GIVEN, note="a")
+    original = resource.physical_resource_id
+
+    define(a_model("Properties", rule=(Tagged | None,), note=(str,)))
+    resource.update(note="b")
+
+    assert (applied, deleted, resource.physical_resource_id) == ([1, 365], [], original)
+
+
+@pytest.mark.parametrize("remedy", ["restore the class", "make the field optional"])
+def test_after_each_advised_edit_the_delete_succeeds(remedy: str) -> None:
+    def define(*classes: Any) -> Any:
+        return a_model("Volume", on_delete=(TypeAliasType("Action", classes[0] | classes[1]),))
+
+    snapshot, given = declare(a_model)[0], {"on_delete": {"name": "last"}}
+    copy = a_model("Copy", name=(str,), region=(str,))
+    fixed = a_model("Snapshot", name=(str,), **({} if remedy == "restore the class" else {"vault": (str | None, None)}))
+
+    assert "Restore the class that the stack passed" in fail_to_delete(define(snapshot, copy), given)
+    assert type(delete(define(fixed, copy), given).on_delete) is fixed
+
+
+def test_a_named_handler_neither_finds_nor_deletes_with_a_plain_dict() -> None:
+    handler, calls = NamedHandler(a_model("Volume", name=(str,), rule=(Rule,)), replace_on=["name"]), []
+    handler.find(calls.append)
+    handler.apply(lambda request, found: calls.append(request))
+    handler.delete(lambda request, found: calls.append(request))
+
+    response = handler(an_event("Delete", {"name": "a", "rule": {"kind": "old"}}, PhysicalResourceId="a"), CONTEXT)
+
+    assert (response["Status"], calls) == ("FAILED", [])
+
+
+def test_the_delete_of_a_failed_create_needs_no_class() -> None:
+    handler = Handler(a_model("Volume", rule=(Rule,)))
+    for register in (handler.apply, handler.delete, handler.delete_unknown):
+        register(lambda _: pytest.fail("No function may be called."))
+
+    for placeholder in ("nothing-made", "unknown"):
+        physical_id = f"cdk-custom-resource-kit::{placeholder}"
+        event = an_event("Delete", {"rule": {"kind": "old"}}, PhysicalResourceId=physical_id)
+        assert handler(event, CONTEXT)["Status"] == "SUCCESS"

@@ -54,8 +54,8 @@ class BaseHandler:
 class Handler(BaseHandler, Generic[P]):
     """The handler of a Lambda function. Register `apply`, or `create` and `update`, and whatever else you need.
 
-    A field of a dataclass or a TypedDict can be a `str`, `int`, `float`, `bool`, `Literal` or `Enum`, a list or dict of
-    these, a union, or another dataclass or TypedDict. `"30"` and `"false"` are converted for an `int` or `bool` field.
+    A field of a dataclass or a TypedDict can be a `str`, `int`, `float`, `bool`, `Literal` or `Enum`, a list, tuple or
+    dict of these, a union, or another such class. `"30"` and `"false"` are converted for an `int` or `bool` field.
     To check more, raise `ValueError` in `__post_init__`. For other types, such as dates, use pydantic.
 
     :param properties: a dataclass, a TypedDict or a pydantic model. Without one, the properties are a dict

@@ -26,13 +26,13 @@ def list_candidates(union: Node) -> list[Node]:
     | it is one of several classes, and would keep none of the keys                |
     """
     members = list_named_members(union)
-    if len(members) < 2 or not isinstance(union.value, (dict, list, str)):
+    if len(members) < 2:
         return members
 
     most = max(count_keys(one) for one in members)
-    if union.value and sum(one.form == "class" for one in members) > 1:
-        most = max(most, (1, 1)) if isinstance(union.value, dict) else most
-    return [one for one in members if count_keys(one, with_undeclared=True) >= most]
+    if union.value and isinstance(union.value, dict) and sum(one.form == "class" for one in members) > 1:
+        most = max(most, (1, 1))
+    return [one for one in members if one.form == "leaf" or count_keys(one, with_undeclared=True) >= most]
 
 
 def count_keys(node: Node, *, with_undeclared: bool = False) -> tuple[int, int]:

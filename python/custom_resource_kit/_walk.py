@@ -94,6 +94,8 @@ def _classify(node: Node) -> Form:
     origin = node.origin
     if node.config is not None and any(type(one).__name__ == "Json" for one in node.metadata):
         return "json"
+    if origin in SCALARS:
+        return "leaf"
     if is_union(node.kind):
         return "union"
     if is_root_model(origin) or _find_secret_content(node.kind):

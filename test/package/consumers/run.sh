@@ -84,15 +84,23 @@ migration() (
     cd "$root" && npx tsx "$here/migration.ts" "$app" "$work/typescript/node_modules/.bin/cdk-custom-resource-kit"
 )
 
+# run_pytest [FILE]: runs the Python app's tests, and adds their counts to the totals.
+run_pytest() {
+  local log
+  log=$(.venv/bin/pytest -q "$@" 2>&1 | tee -a /dev/stderr | tail -n 1) || true
+  add_results "$(grep -oE '[0-9]+ passed' <<<"$log" | grep -oE '[0-9]+' || echo 0)" "$(grep -oE '[0-9]+ (failed|error)' <<<"$log" | grep -oE '[0-9]+' | head -n 1 || echo 0)"
+}
+
 python() {
   copy_app python
   cd "$work/python"
   cp "$root"/docs/{start/getting-started-python,operate/lost-things,ready-made/{aws-call,deploy-task,bucket-*}}.md .
   python3 -m venv .venv
   .venv/bin/pip install --quiet --disable-pip-version-check --no-compile --requirement requirements.txt "$dist"/python/*.whl
-  local log
-  log=$(.venv/bin/pytest -q 2>&1 | tee -a /dev/stderr | tail -n 1) || true
-  add_results "$(grep -oE '[0-9]+ passed' <<<"$log" | grep -oE '[0-9]+' || echo 0)" "$(grep -oE '[0-9]+ (failed|error)' <<<"$log" | grep -oE '[0-9]+' | head -n 1 || echo 0)"
+  run_pytest
+  # The oldest version that the manual allows.
+  .venv/bin/pip install --quiet --disable-pip-version-check --no-compile --target "$work/python-oldest" --upgrade pydantic==2.8.0
+  PYTHONPATH=$work/python-oldest run_pytest tests/test_random_types.py
   synthesize python .venv/bin/python app.py
   compare python "$work/python/handler" index.handler python3.13
   deploy python Users Topic Relay

@@ -123,7 +123,9 @@ def declare(name: str, form: str, hints: dict[str, Any]) -> Any:
     bases = (*filter(None, [base]), *([Generic[T]] if form.startswith("generic") else []))
     settings = {"forbidding model": {"extra": "forbid"}, "aliased model": {"alias_generator": to_camel}}.get(form)
 
-    kind = types.new_class(name, bases, settings, lambda body: body.update(members, **{} if is_dict else {"keep_days": 1}))
+    kind = types.new_class(
+        name, bases, settings, lambda body: body.update(members, **{} if is_dict else {"keep_days": 1})
+    )
     if form == "pydantic dataclass":
         return pydantic.dataclasses.dataclass(kind, kw_only=True)
     return dataclasses.dataclass(kind, kw_only=True) if form.endswith("dataclass") else kind

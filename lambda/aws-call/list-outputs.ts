@@ -13,6 +13,7 @@ import { findPageField } from './pages';
 import { readFurtherPages } from './paginator';
 import { loadService } from './sdk';
 import { describeCall, type Run } from './send';
+import type { FailedWork } from './update/forgiveness';
 import { MAX_RESPONSE_BYTES } from '../../src/wire';
 import { isListPath, isLookup, toAttributeName, type SentCall } from '../../src/wire/aws-call';
 import { findEveryField, findFields } from '../shared/aws/fields';
@@ -21,11 +22,11 @@ import { flatten } from '../shared/protocol/flatten';
 import { formatError } from '../shared/reason';
 import { countJsonBytes, isPlain } from '../shared/values';
 
-/** A run that can find out whether it is part of a rollback. */
+/** A run that can find out whether a failure is forgiven. */
 export interface OutputRun extends Run {
   /** The size of the request's IDs, which the response to CloudFormation repeats. */
   readonly idBytes: number;
-  isInRollback(): Promise<boolean>;
+  forgives(work: FailedWork): Promise<boolean>;
 }
 
 type Outputs = Record<string, unknown>;
@@ -82,9 +83,8 @@ export async function pickOutputs(
   }
 }
 
-/** The deployment that is rolled back has usually failed for the same reason. */
 async function failUnlessInRollback(message: string, run: OutputRun): Promise<void> {
-  if (!(await run.isInRollback())) throw new Error(message);
+  if (!(await run.forgives({ failed: 'part-of-response' }))) throw new Error(message);
   run.log.warn(message);
 }
 

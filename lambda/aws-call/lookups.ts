@@ -58,10 +58,8 @@ export function createLookups(plan: Plan, clock: Clock): Pick<ReadyMadeMethods, 
         return !(await isFound(read, run, true)) && !(await isFound(oldRead, run, true));
       },
       noteRollback: () => plan.noteRollback(),
-      // A rollback cannot bring back a lookup's source. Any error counts, because services report a missing source in
-      // many ways, such as a denial, an invalid parameter or an empty list.
       acceptsFailure: async (request, error) => {
-        const isAccepted = isLookup && (await plan.isInRollback(createRun(clock, request)));
+        const isAccepted = await plan.forgives({ failed: 'request' }, createRun(clock, request));
         if (isAccepted) request.log.warn(describeSkippedLookup(request.logicalResourceId, error), { error });
         return isAccepted;
       },

@@ -1,21 +1,19 @@
 /** Carries out what a planner decides for one request, and asks CloudFormation if a rule needs the direction. */
 import { deletesById, listVersions, type Change } from './change';
-import { FAIL_OR_SKIP } from './common-rules';
 import { DECLARED, identifyDeclared } from './declared';
 import { mayDeleteSameThing } from './deletion';
 import { ASK, type Ask, type Direction, type Facts, type Planner } from './facts';
+import { FAIL_OR_FORGIVE, type FailedWork } from './forgiveness';
 import { choosePlanner } from './planners';
 import { describeIdleId, describeKeptId, describeOrphan } from './reasons';
-import type { Rejection } from './rejected-calls';
 import { parsePlaceholderId, stripIdSuffix } from '../../../src/wire';
 import type { SentCalls, SentCreate } from '../../../src/wire/aws-call';
 import { toThingId } from '../../../src/wire/aws-call-ids';
 import type { PhysicalResourceRequest, Properties } from '../../runtime';
 import type { ReadyMadeRequest } from '../../runtime/ready-made';
-import { isNotFound } from '../../shared/aws/errors';
 import { applyFirst, type Table } from '../../shared/rules';
 import { createStackQuery, preferLocalStacks, readStackPhase } from '../../shared/stack-phase';
-import { countJsonBytes, toRecord } from '../../shared/values';
+import { countJsonBytes } from '../../shared/values';
 import { convertProperties, isAwsCustomResource } from '../aws-custom-resource';
 import { findInvalidCall, isValid } from '../check';
 import { hasNewFixedId, isSameRequest, isSameTypedRequest } from '../compare';
@@ -87,14 +85,8 @@ export class Plan {
     this.#undoesFailure = true;
   }
 
-  /** Whether the request is known to be part of any rollback. If nothing shows that, it counts as a deployment. */
-  async isInRollback(run: Run): Promise<boolean> {
-    return (await this.isReportedRollback(run)) || (this.#direction === 'unknown' && this.#undoesFailure);
-  }
-
   /** Whether CloudFormation itself reports a rollback. The execution environment's note can take a retry for one. */
   async isReportedRollback(run: Run): Promise<boolean> {
-    if (!this.#isUpdate) return false;
     this.#direction ??= await readDirection(this.change.stackId, 'update-failed', run);
     return this.#direction === 'rollback';
   }
@@ -148,15 +140,9 @@ export class Plan {
     return step.send;
   }
 
-  /** Whether the Update can succeed although its call has failed. */
-  async skipsFailedCall(error: unknown, reversed: Rejection | undefined, run: Run): Promise<boolean> {
-    const facts = { ...this.change, reversed, isNotFound: isNotFound(toRecord(error).cause) };
-    if ((await this.#decide(FAIL_OR_SKIP, facts, run)) === 'fail') return false;
-
-    run.log.warn(`onUpdate has failed, but "${run.id}" is unchanged or gone, so there is nothing to roll back.`, {
-      error,
-    });
-    return true;
+  /** Whether the request can succeed although this work has failed. */
+  async forgives(work: FailedWork, run: Run): Promise<boolean> {
+    return this.#isUpdate && (await this.#decide(FAIL_OR_FORGIVE, { ...this.change, ...work }, run)) === 'forgive';
   }
 
   /** Without a declaration, a new fixed ID on `onUpdate` may announce another thing. */
@@ -191,7 +177,8 @@ export class Plan {
     run: Run,
   ): Promise<Decision> {
     for (;;) {
-      const { rule, decision } = applyFirst(table, { ...facts, direction: this.#direction });
+      const known = { ...facts, direction: this.#direction, undoesFailure: this.#undoesFailure };
+      const { rule, decision } = applyFirst(table, known);
       if (decision !== ASK) {
         run.log.info('AwsCall plan', { rule });
         return decision;

@@ -1,6 +1,7 @@
 /** The two sets of calls in an Update, and what differs between them. */
-import { ID_REFERENCE, type SentCall, type SentCalls, type SentCreate } from '../../../src/wire/aws-call';
+import { ID_REFERENCE, isLookup, type SentCall, type SentCalls, type SentCreate } from '../../../src/wire/aws-call';
 import { isRecord } from '../../shared/values';
+import { isSameTypedRequest } from '../compare';
 
 export interface Change {
   readonly calls: SentCalls;
@@ -23,6 +24,15 @@ export const findCreation = ({ create, update }: SentCalls): SentCreate | undefi
 
 /** Whether there is no call other than `onRead`. Then there is no thing to create, orphan or restore. */
 export const onlyReads = (calls: SentCalls): boolean => (findCreation(calls) ?? calls.delete) === undefined;
+
+/** See gates.ts. */
+export function isGate({ calls, before, stackId }: Change): boolean {
+  const call = calls.update ?? calls.create;
+  if (call === undefined || calls.delete !== undefined) return false;
+
+  const isRepeated = calls.update !== undefined && isSameTypedRequest(calls.update, before.update, stackId);
+  return isLookup(call) || isRepeated;
+}
 
 export const findFixedId = ({ create, update }: SentCalls): string | undefined =>
   create?.physicalResourceId ?? update?.physicalResourceId;

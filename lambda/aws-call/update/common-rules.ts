@@ -1,11 +1,10 @@
 /** The rules that apply with and without `identity`. */
 import { deletesById, listVersionsById } from './change';
 import { mayDeleteSameThing } from './deletion';
-import { ASK, inDeployment, reject, type Ask, type CallFacts, type CallStep, type Facts, type IdFacts } from './facts';
+import { inDeployment, reject, type CallFacts, type CallStep, type IdFacts } from './facts';
 import { CANNOT_RETURN_SECRETS } from './reasons';
-import type { Rejection } from './rejected-calls';
 import { keepsOutputs, takesOutputsFromChange, type SentCreate } from '../../../src/wire/aws-call';
-import type { Rule, Table } from '../../shared/rules';
+import type { Rule } from '../../shared/rules';
 import { mayReturn } from '../check';
 import { isSameTypedRequest, isSameValue } from '../compare';
 
@@ -89,32 +88,3 @@ export const DELETES_BY_ID: Rule<IdFacts, 'change'> = {
   decide: ({ calls, before }) =>
     [calls, before].every((sent) => sent.delete === undefined || deletesById(sent)) ? 'change' : undefined,
 };
-
-export interface FailureFacts extends Facts {
-  /** The service has reported that the thing does not exist. */
-  readonly isNotFound: boolean;
-  /** Set if this Update reverses one whose call the service has rejected. */
-  readonly reversed?: Rejection;
-}
-
-/** The call of an Update has failed. */
-export const FAIL_OR_SKIP: Table<FailureFacts, 'fail' | 'skip' | Ask> = {
-  rules: [
-    {
-      // The thing has never changed, and `onUpdate` has a fault in both directions, such as a missing permission.
-      name: 'undoes-rejected-call',
-      decide: (facts) => (facts.reversed?.wasRollingBack ? skipInRollback(facts) : facts.reversed && 'skip'),
-    },
-    {
-      // Usually the Update that is rolled back has failed for the same reason, and there is nothing to restore.
-      name: 'missing-in-rollback',
-      decide: (facts) => (facts.isNotFound ? skipInRollback(facts) : undefined),
-    },
-  ],
-  otherwise: { name: 'call-failed', decide: () => 'fail' },
-};
-
-function skipInRollback({ direction }: Facts): 'skip' | Ask | undefined {
-  if (direction === undefined) return ASK;
-  return direction === 'rollback' ? 'skip' : undefined;
-}

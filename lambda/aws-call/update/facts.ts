@@ -27,6 +27,8 @@ export type Direction = 'deployment' | 'rollback' | 'unknown';
 export interface Facts extends Change {
   /** Undefined until a rule has asked for it. */
   readonly direction?: Direction;
+  /** The Update reverses one that has failed in this execution environment. */
+  readonly undoesFailure?: boolean;
 }
 
 export interface CallFacts extends Facts {
@@ -59,6 +61,10 @@ export interface Failure {
 export type CallStep = Failure | { readonly send?: SentCreate } | Ask;
 
 export const NO_CALL: CallStep = {};
+
+/** Whether CloudFormation reports a rollback, or cannot be asked while the execution environment suggests one. */
+export const isProbableRollback = ({ direction, undoesFailure = false }: Facts): boolean =>
+  direction === 'rollback' || (direction === 'unknown' && undoesFailure);
 
 /** The decision of a rule that applies only if CloudFormation reports a deployment. */
 export function inDeployment<Decision>({ direction }: Facts, decision: Decision): Decision | Ask | undefined {

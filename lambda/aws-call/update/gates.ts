@@ -5,19 +5,17 @@
  * | the Update of a gate                              | then                                    |
  * |---------------------------------------------------|-----------------------------------------|
  * | succeeds, or is pending and has time for a poll   | that stands, and nothing is asked       |
- * | fails or times out, in a reported rollback        | it warns and succeeds                   |
+ * | fails or times out, and forgiveness.ts allows it  | it warns and succeeds                   |
  * | fails or times out otherwise                      | it fails, or uses its remaining time    |
  *
  * The rollback still sends the call and waits, because later resources and outputs may depend on that work.
  */
 import type { Plan } from './apply';
-import type { Change } from './change';
+import { isGate } from './change';
 import { describeFailedGate } from './reasons';
-import { isLookup } from '../../../src/wire/aws-call';
 import type { ResourceRequest } from '../../runtime';
 import { reserveResponseTime } from '../../shared/protocol/deadline';
 import { computeLastPollTime } from '../../shared/protocol/poll';
-import { isSameTypedRequest } from '../compare';
 import type { OutputRun } from '../list-outputs';
 import { collectOutputs, type Result } from '../outputs';
 
@@ -45,7 +43,7 @@ export async function forgiveGate<Progress extends object>(
     if ('pending' in progress && isLastPoll(request, run.now())) throw new Error(TIMED_OUT);
     return progress;
   } catch (error) {
-    if (request.signal.aborted || !(await plan.isReportedRollback(run))) return working;
+    if (request.signal.aborted || !(await plan.forgives({ failed: 'step' }, run))) return working;
 
     controller.abort();
     run.log.warn(describeFailedGate(request.logicalResourceId, error), { error });
@@ -57,14 +55,6 @@ export async function forgiveGate<Progress extends object>(
 async function keepLastSuccess({ change: { calls }, currentId }: Plan, run: OutputRun): Promise<Forgiven> {
   const result = calls.read === undefined ? await collectOutputs(calls, {}, run) : {};
   return { ...result, physicalResourceId: currentId };
-}
-
-function isGate({ calls, before, stackId }: Change): boolean {
-  const call = calls.update ?? calls.create;
-  if (call === undefined || calls.delete !== undefined) return false;
-
-  const isRepeated = calls.update !== undefined && isSameTypedRequest(calls.update, before.update, stackId);
-  return isLookup(call) || isRepeated;
 }
 
 /** At the deadline, the runtime fails the request. This gives up while there is still time to ask CloudFormation. */

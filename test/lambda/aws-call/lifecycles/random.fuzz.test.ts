@@ -15,7 +15,7 @@ import { captureResponses } from './stack';
 import { listTables } from './tables';
 import { renderProperties } from './templates';
 import { INFERRED } from '../../../../lambda/aws-call/inference/planner';
-import { FAIL_OR_SKIP } from '../../../../lambda/aws-call/update/common-rules';
+import { FAIL_OR_FORGIVE } from '../../../../lambda/aws-call/update/forgiveness';
 import { toRecord } from '../../../../lambda/shared/values';
 import { AwsCall } from '../../../../src';
 import { resolveResource } from '../../../../src/private/template-graph';
@@ -35,6 +35,9 @@ const OUT_OF_REACH = [
   'id-is-a-name',
   'invalid-call',
   'secrets-unavailable',
+  'gate-in-rollback',
+  'lookup-in-rollback',
+  'part-in-rollback',
   'lookup',
   'rerun',
   'new-output',
@@ -62,7 +65,7 @@ const RARE: Readonly<Record<string, Lifecycle>> = {
   'undoes-rejected-call': UPDATES_MISSING_THING,
 };
 
-const unreached = watchRules([...listTables(INFERRED), FAIL_OR_SKIP]);
+const unreached = watchRules([...listTables(INFERRED), FAIL_OR_FORGIVE]);
 
 useFakeClients();
 captureResponses();

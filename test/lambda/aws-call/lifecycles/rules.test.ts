@@ -6,13 +6,13 @@ import { captureResponses, SmallStack } from './stack';
 import { BLUE, GREEN, LARGE, secret, tell, testRules, UPDATES, UPSERT, type Story } from './stories';
 import { listTables } from './tables';
 import { INFERRED } from '../../../../lambda/aws-call/inference/planner';
-import { FAIL_OR_SKIP } from '../../../../lambda/aws-call/update/common-rules';
+import { FAIL_OR_FORGIVE } from '../../../../lambda/aws-call/update/forgiveness';
 import type { AwsChangeCall } from '../../../../src';
 
 useFakeClients();
 captureResponses();
 
-const TABLES = [FAIL_OR_SKIP, ...listTables(INFERRED)];
+const TABLES = [FAIL_OR_FORGIVE, ...listTables(INFERRED)];
 
 function inRegion(region: string): Partial<Shape> {
   const { onCreate, onDelete } = buildCalls(BLUE);
@@ -176,6 +176,24 @@ const STORIES: Record<string, Story> = {
     ends: 'rolled back | UpdateSecret UpdateSecret |',
     endsWithout: 'stuck | UpdateSecret UpdateSecret |',
   },
+  'gate-in-rollback': {
+    versions: [{ ...UPDATES, deletesBy: undefined }, { props: { rerunOn: ['2'] } }],
+    meanwhile: (account) => (account.fault = 'outage'),
+    ends: 'rolled back | UpdateSecret UpdateSecret | blue=small',
+    endsWithout: 'stuck | UpdateSecret UpdateSecret | blue=small',
+  },
+  'lookup-in-rollback': {
+    versions: [toLookup('blue'), toLookup('green')],
+    meanwhile: (account) => (account.fault = 'outage'),
+    ends: 'rolled back | DescribeSecret DescribeSecret |',
+    endsWithout: 'stuck | DescribeSecret DescribeSecret |',
+  },
+  'part-in-rollback': {
+    versions: [toList('1'), toList('2')],
+    meanwhile: (account) => account.create('green', ''),
+    ends: 'rolled back | ListSecrets ListSecrets | green= | SecretList.*.Description=undefined',
+    endsWithout: 'stuck | ListSecrets ListSecrets | green= | SecretList.*.Description=undefined',
+  },
   'unsafe-delete': {
     versions: [toTags(['green', 'red']), toTags(['blue', 'red'])],
     ends: 'deployed | TagResource | blue=small green=small red=small',
@@ -203,6 +221,16 @@ const STORIES: Record<string, Story> = {
     endsWithout: 'deployed | Invoke | blue=small green=small',
   },
 };
+
+function toLookup(SecretId: string): Partial<Shape> {
+  return { props: { onCreate: undefined, onDelete: undefined, onRead: secret('describeSecret', { SecretId }) } };
+}
+
+/** It has `onDelete`, so it is no gate. */
+function toList(run: string): Partial<Shape> {
+  const props = { onCreate: undefined, onUpdate: secret('listSecrets', {}), rerunOn: [run] };
+  return { outputPaths: ['SecretList.*.Description'], props };
+}
 
 /** The second call for a user, which needs no `onDelete`, because it goes away with the user. */
 function toMember(UserName: string): Partial<Shape> {

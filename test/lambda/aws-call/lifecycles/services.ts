@@ -87,6 +87,9 @@ const ACTIONS: Record<string, (account: Account, input: any, region: string) => 
   UpdateSecret: (account, { SecretId, Description }, region) =>
     account.update(region + SecretId, Description, NOT_FOUND),
   DescribeSecret: (_account, { SecretId }) => ({ Name: SecretId }),
+  ListSecrets: ({ things }) => ({
+    SecretList: [...things].map(([Name, { setting }]) => ({ Name, Description: setting || undefined })),
+  }),
   DeleteSecret: (account, { SecretId }, region) =>
     account.delete(region + SecretId.replace(/^arn:.*:(.*)-AbCdEf$/, '$1'), NOT_FOUND),
   TagResource: (account, { Tags }) => Tags.forEach(({ Key, Value }: any) => account.update(Key, Value)),

@@ -11,6 +11,7 @@
  */
 import { findPageField } from './pages';
 import { readFurtherPages } from './paginator';
+import { decodePolicies } from './policies';
 import { loadService } from './sdk';
 import { describeCall, type Run } from './send';
 import type { FailedWork } from './update/forgiveness';
@@ -44,10 +45,11 @@ const ENVELOPE_BYTES = 300;
 /** Returns the outputs by the name of their attribute, and leaves out those that the response lacks. */
 export async function pickOutputs(
   call: SentCall,
-  response: unknown,
+  received: unknown,
   paths: readonly string[],
   run: OutputRun,
 ): Promise<Outputs> {
+  const response = decodePolicies(call, received);
   const outputs = pickFields(
     response,
     paths.filter((path) => !isListPath(path)),
@@ -74,7 +76,7 @@ export async function pickOutputs(
 
   try {
     expectPageable(call, pagedLists);
-    return await addPages(outputs, pagedLists, readFurtherPages(call, response, paged.path, run), run);
+    return await addPages(outputs, pagedLists, readFurtherPages(call, received, paged.path, run), run);
   } catch (error) {
     const cause = `${findPageField(response, paged.path)} announces a further page`;
     const message = `The output ${paged.path} of ${describeCall(call)} is incomplete, because ${cause}.`;

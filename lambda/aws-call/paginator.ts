@@ -4,6 +4,7 @@
  * @see `createPaginator` in https://www.npmjs.com/package/@smithy/core
  */
 import { findPageFlag } from './pages';
+import { decodePolicies } from './policies';
 import { expectFound, loadService, type Client } from './sdk';
 import { describeCall, prepareInput, withClient, type Run } from './send';
 import type { SentCall } from '../../src/wire/aws-call';
@@ -17,7 +18,7 @@ const MAX_PAGES = 100;
 const EMPTY_PAGE = {};
 
 /**
- * Yields the pages after the first.
+ * Yields the pages after the first, as outputs read them.
  *
  * @param path that of an output, which shows where a nested flag is
  * @throws if it cannot reach the last page
@@ -42,7 +43,7 @@ export async function* readFurtherPages(
 
   let page: unknown;
   for await (page of paginate({ client }, input)) {
-    if (page !== firstPage) yield page;
+    if (page !== firstPage) yield decodePolicies(call, page);
     // The paginator ignores flags, although S3's ListParts has a token on its last page, too.
     if (findPageFlag(page, path)?.isSet === false) return;
   }

@@ -1,9 +1,9 @@
 /** The rules that apply with and without `identity`. */
 import { deletesById, listVersionsById } from './change';
 import { mayDeleteSameThing } from './deletion';
-import { inDeployment, reject, type CallFacts, type CallStep, type IdFacts } from './facts';
+import { ASK, inDeployment, isProbableRollback, reject, type CallFacts, type CallStep, type IdFacts } from './facts';
 import { CANNOT_RETURN_SECRETS } from './reasons';
-import { keepsOutputs, takesOutputsFromChange, type SentCreate } from '../../../src/wire/aws-call';
+import { isLookup, keepsOutputs, takesOutputsFromChange, type SentCreate } from '../../../src/wire/aws-call';
 import type { Rule } from '../../shared/rules';
 import { mayReturn } from '../check';
 import { isSameTypedRequest, isSameValue } from '../compare';
@@ -35,8 +35,8 @@ export const LOOKUP: CallRule = {
   name: 'lookup',
   decide: ({ calls }) => {
     const { create, update, read, outputPaths = [] } = calls;
-    const isLookup = outputPaths.length > 0 && read === undefined && !takesOutputsFromChange(calls);
-    return isLookup ? { send: update ?? create } : undefined;
+    const hasOutputs = outputPaths.length > 0 && read === undefined && !takesOutputsFromChange(calls);
+    return hasOutputs ? { send: update ?? create } : undefined;
   },
 };
 
@@ -65,6 +65,22 @@ export const ADDED_UPDATE: CallRule = {
     return isAdded ? inDeployment(facts, { send: calls.update }) : undefined;
   },
 };
+
+/** A call that only reads must check its new `expect` or `waitFor`. In a rollback, the old ones may never be met again. */
+export const NEW_CHECK: CallRule = {
+  name: 'new-check',
+  decide: (facts) => {
+    const [call, oldCall] = [facts.calls, facts.before].map(({ create, update }) => update ?? create);
+    if (call === undefined || !isLookup(call)) return undefined;
+
+    const checks = listChecks(call);
+    if (checks.length === 0 || isSameValue(checks, listChecks(oldCall))) return undefined;
+    if (facts.direction === undefined) return ASK;
+    return isProbableRollback(facts) ? undefined : { send: call };
+  },
+};
+
+const listChecks = (call?: SentCreate): unknown[] => [call?.expect ?? [], call?.waitFor ?? []].flat();
 
 /** A rule that sends `onUpdate`, if there is one. */
 export function updateIf(name: string, applies: (update: SentCreate, facts: CallFacts) => boolean): CallRule {

@@ -3,7 +3,7 @@ import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/cus
 import { Account, useFakeClients } from './services';
 import { BAD_SETTING, type Shape } from './shapes';
 import { captureResponses, SmallStack } from './stack';
-import { BLUE, GREEN, LARGE, secret, tell, testRules, UPDATES, UPSERT, type Story } from './stories';
+import { BLUE, GREEN, LARGE, secret, tell, testRules, toGate, UPDATES, UPSERT, type Story } from './stories';
 import { listTables } from './tables';
 import { DECLARED } from '../../../../lambda/aws-call/update/declared';
 import { applyFirst } from '../../../../lambda/shared/rules';
@@ -139,6 +139,11 @@ const STORIES: Record<string, Story> = {
     meanwhile: (account) => account.update('blue', 'drifted'),
     ends: 'deployed | UpdateSecret | blue=small | ID resource',
     endsWithout: 'deployed | | blue=drifted | ID resource',
+  },
+  'new-check': {
+    versions: [{ ...DECLARE, ...toGate('blue') }, toGate('green')],
+    ends: 'rolled back | DescribeSecret |',
+    endsWithout: 'deployed | |',
   },
   'new-output': {
     versions: [{ ...UPDATES, ...DECLARE }, { outputPaths: ['Name'] }],

@@ -35,6 +35,7 @@ const OUT_OF_REACH = [
   'id-is-a-name',
   'invalid-call',
   'secrets-unavailable',
+  'new-check',
   'gate-in-rollback',
   'lookup-in-rollback',
   'part-in-rollback',

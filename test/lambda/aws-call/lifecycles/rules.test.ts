@@ -3,7 +3,7 @@ import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/cus
 import { Account, useFakeClients } from './services';
 import { BAD_SETTING, buildCalls, type Shape } from './shapes';
 import { captureResponses, SmallStack } from './stack';
-import { BLUE, GREEN, LARGE, secret, tell, testRules, UPDATES, UPSERT, type Story } from './stories';
+import { BLUE, GREEN, LARGE, secret, tell, testRules, toGate, UPDATES, UPSERT, type Story } from './stories';
 import { listTables } from './tables';
 import { INFERRED } from '../../../../lambda/aws-call/inference/planner';
 import { FAIL_OR_FORGIVE } from '../../../../lambda/aws-call/update/forgiveness';
@@ -158,6 +158,11 @@ const STORIES: Record<string, Story> = {
     meanwhile: (account) => account.update('blue', 'drifted'),
     ends: 'deployed | UpdateSecret | blue=small',
     endsWithout: 'deployed | | blue=drifted',
+  },
+  'new-check': {
+    versions: [toGate('blue'), toGate('green')],
+    ends: 'rolled back | DescribeSecret |',
+    endsWithout: 'deployed | |',
   },
   'new-output': {
     versions: [UPDATES, { outputPaths: ['Name'] }],

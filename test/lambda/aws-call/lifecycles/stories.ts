@@ -31,6 +31,12 @@ export const secret = (action: string, parameters: object, more: Partial<AwsChan
   ...more,
 });
 
+/** A gate whose `expect` the service meets only for the name `blue`. */
+export function toGate(name: string): Partial<Shape> {
+  const onUpdate = secret('describeSecret', { SecretId: 'blue' }, { expect: [{ path: 'Name', values: [name] }] });
+  return { props: { onCreate: undefined, onUpdate, onDelete: undefined } };
+}
+
 export async function tell({ versions, access, isWarm, meanwhile, ends }: Omit<Story, 'endsWithout'>): Promise<string> {
   const account = (Account.current = new Account(access));
   const stack = new SmallStack(!isWarm);

@@ -147,3 +147,36 @@ test('a forgiven rollback keeps the outputs of the last call that succeeded, and
 
   expect(outputs).toEqual([{ Name: 'OUTPUT:UNCHANGED:' }, {}]);
 });
+
+describe.each([
+  ['expect', (name: string) => ({ expect: [{ path: 'Name', values: [name] }] })],
+  ['waitFor', (name: string) => ({ waitFor: { ...lookUp, path: 'Name', values: [name], pendingValues: [] } })],
+])('a new %s', (_name, check) => {
+  test.each(['create', 'update'])(
+    'of a lookup in %s is checked, and rolls back without CloudFormation',
+    async (step) => {
+      const resource = await aDeployed({ identity: [], [step]: { ...lookUp, ...check('ready') } });
+
+      const result = await resource.update({ identity: [], [step]: { ...lookUp, ...check('newer') } });
+
+      expect(result).toMatchObject({
+        reason: expect.stringContaining('expected newer'),
+        rollback: { status: 'SUCCESS' },
+      });
+    },
+  );
+
+  test.each([
+    ['in a rollback', lookUp, { ...lookUp, ...check('older') }, ['DescribeStacks']],
+    ['for a call that writes', rotate, { ...rotate, ...check('newer') }, []],
+    ['if it is removed', lookUp, lookUp, []],
+    ['if it is the same', lookUp, { ...lookUp, ...check('ready') }, []],
+  ])('sends nothing %s', async (_case, call, update, actions) => {
+    const resource = await aDeployed({ identity: [], update: { ...call, ...check('ready') } });
+    respond(READY, ROLLING_BACK);
+
+    succeeded(await resource.update({ identity: [], update, deleteUnknown: true }));
+
+    expect(aws.actions).toEqual(actions);
+  });
+});

@@ -15,6 +15,7 @@
  * without it, which would fail that rollback. After an update, CloudFormation only skips such resources
  * (https://repost.aws/knowledge-center/cloudformation-stack-cleanup-stuck).
  */
+import { hasIgnoredEntry } from './partial-failure';
 import type { Run } from './send';
 import { deletesById, findCreation } from './update/change';
 import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
@@ -36,8 +37,9 @@ export class Adoptions {
    * @param id the runtime's ID of the thing
    * @param response that of the call that gave the resource this ID; undefined if its error was ignored
    */
-  record(request: ResourceRequest, id: string, response: unknown): void {
-    this.#origins.set(toKey(request, id), response === undefined ? 'adopted' : 'created');
+  record(request: ResourceRequest, id: string, call: SentCreate, response: unknown): void {
+    const isAdopted = response === undefined || hasIgnoredEntry(call, response);
+    this.#origins.set(toKey(request, id), isAdopted ? 'adopted' : 'created');
   }
 
   /** Whether a Delete must leave the thing alone. The log then names it. */

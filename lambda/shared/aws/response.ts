@@ -7,7 +7,7 @@ import { isRecord, toRecord } from '../values';
 const MAX_STREAM_BYTES = 6 * 1024 * 1024;
 
 /** Stands for a stream that was too large to read. */
-const TOO_LARGE = Symbol('too large');
+export const TOO_LARGE = Symbol('too large');
 
 /** Replaces a streamed field, which is always at the top level, with its bytes or its list of events. */
 export async function readStreams(response: unknown): Promise<unknown> {

@@ -1,0 +1,99 @@
+/**
+ * Finds the failures that a successful response reports, as that of a batch does. The names are those in AWS's service
+ * models. test/runtimes/python/failed-entries.test.ts compares them, and has the reason for each exempt operation.
+ */
+import { listLeaves } from './update/change';
+import { isLookup, type SentCall } from '../../src/wire/aws-call';
+import { findFields } from '../shared/aws/fields';
+import { TOO_LARGE } from '../shared/aws/response';
+import { isPlain, isRecord, toRecord } from '../shared/values';
+
+export interface FailedEntry {
+  /** The field of the response that reports it. */
+  readonly field: string;
+  /** Its error codes, which hold no data. */
+  readonly codes: readonly string[];
+  /** Its reasons and messages. */
+  readonly messages: readonly string[];
+  readonly ids: readonly string[];
+}
+
+type Response = Readonly<Record<string, unknown>>;
+
+/** A list or a map of failed entries. */
+const FAILURES = /^(?:failed|unsuccessful|unprocessed)|(?:errors|failures)$|^error(?:List|Entries)$/i;
+/** A list of all entries, in which those that have failed have an error. */
+const RESULTS = /^(?:Entries|Records|(?:Request)?Responses|BulkEmailEntryResults|Status)$/;
+const COUNT = /^Failed\w*Count$/;
+
+/** Like lookups, these change nothing, and their errors are findings. */
+const INSPECTS = /^(?:Batch)?(?:Check|Classify|Detect|Get|IsAuthorized|Render|Retrieve|Test|Validate)/i;
+/** These report the state of their thing, which may be older than the call. */
+const REPORTS_STATE =
+  /(?:Integration|SignalMap|MonitorDeployment|CapacityTask|CreateDetector)$|WhatsAppFlow|Agent\w*Profile$/i;
+/** These also list the capacity pools that they have passed over. */
+const TRIES_POOLS = /^(?:CreateFleet|LaunchInstances)$/i;
+
+/** The members of an entry that explain its failure. Others may repeat the request, with its secrets. */
+const EXPLANATION = /error|exception|(?:code|reasons?|message|description|detail|fault|result|status)$/i;
+const CODE = /(?:code|type)$/i;
+const ID = /^(?:Key|Arn|\w*Id)$/i;
+
+export function listFailedEntries(call: SentCall, response: unknown): FailedEntry[] {
+  const fields = toRecord(response);
+  if (isExempt(call, fields)) return [];
+  if (/^InvokeWithResponseStream$/i.test(call.action)) return listStreamFailures(fields);
+  if (/^StartSyncExecution$/i.test(call.action)) return listExecutionFailures(fields);
+
+  const entries = Object.entries(fields).flatMap(([field, value]) =>
+    selectFailed(field, value).map((entry) => parseEntry(field, entry)),
+  );
+  if (entries.length > 0) return entries;
+
+  const counts = Object.keys(fields).filter((field) => COUNT.test(field) && Number(fields[field]) > 0);
+  return counts.map((field) => parseEntry(field, String(fields[field])));
+}
+
+function isExempt(call: SentCall, { Instances }: Response): boolean {
+  if (TRIES_POOLS.test(call.action)) return Array.isArray(Instances) && Instances.length > 0;
+  // unprocessed-items.ts has sent the rest again, and has failed unless the call ignores it.
+  if (/^BatchWriteItem$/i.test(call.action)) return true;
+  return isLookup(call) || INSPECTS.test(call.action) || REPORTS_STATE.test(call.action);
+}
+
+function selectFailed(field: string, value: unknown): unknown[] {
+  if (FAILURES.test(field) && isPlain(value)) {
+    return Object.entries(value).map(([Id, entry]) => ({ Id, ...toRecord(entry) }));
+  }
+  if (!Array.isArray(value)) return [];
+  if (FAILURES.test(field)) return value;
+  return RESULTS.test(field) ? value.filter((entry) => isRecord(entry) && (entry.Error || entry.ErrorCode)) : [];
+}
+
+function parseEntry(field: string, entry: unknown): FailedEntry {
+  const leaves = listLeaves(entry);
+  const explanations = leaves.filter(({ keys }) => keys.every((key) => EXPLANATION.test(key)));
+  const codes = explanations.filter(({ keys }) => CODE.test(keys.at(-1) ?? ''));
+  const messages = explanations.filter((leaf) => !codes.includes(leaf));
+  const ids = leaves.filter(({ keys }) => keys.length === 1 && ID.test(String(keys[0])));
+
+  const toValues = (found: typeof leaves): string[] => found.map(({ value }) => value);
+  return { field, codes: toValues(codes), messages: toValues(messages), ids: toValues(ids) };
+}
+
+/** @see https://docs.aws.amazon.com/lambda/latest/api/API_InvokeWithResponseStreamCompleteEvent.html */
+function listStreamFailures({ EventStream }: Response): FailedEntry[] {
+  const field = 'EventStream';
+  if (EventStream === TOO_LARGE) {
+    return [parseEntry(field, { Code: 'StreamTooLarge', Message: 'its end would show whether the function failed' })];
+  }
+
+  const { ErrorCode, ErrorDetails } = toRecord(findFields(EventStream, '*.InvokeComplete').find(Boolean));
+  return ErrorCode ? [parseEntry(field, { Code: 'FunctionError', ErrorCode, ErrorDetails })] : [];
+}
+
+/** @see https://docs.aws.amazon.com/step-functions/latest/apireference/API_StartSyncExecution.html */
+function listExecutionFailures({ status, error, cause }: Response): FailedEntry[] {
+  if (status !== 'FAILED' && status !== 'TIMED_OUT') return [];
+  return [parseEntry('status', { Code: 'ExecutionFailed', ErrorCode: error ?? status, Message: cause })];
+}

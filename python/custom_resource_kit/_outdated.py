@@ -17,8 +17,8 @@ from typing import Any
 
 from ._properties import Parser, fill_record, is_valid
 from ._types import is_model, list_validators, reads_field_raw
-from ._unions import count_keys, find_discriminator, list_candidates, list_named_members
-from ._validation import Renamer, attempt, copy_class
+from ._unions import count_keys, find_discriminator, list_named_members
+from ._validation import Renamer, attempt, copy_class, prove_candidates
 from ._walk import Node, list_types
 
 
@@ -140,7 +140,7 @@ def _choose_member(union: Node) -> Node | None:
         tag = attempt(lambda: discriminator(renamed)).result
         return next((one for one in union.children if tag in [getattr(m, "tag", ...) for m in one.metadata]), None)
 
-    candidates = list_candidates(union)
+    candidates = prove_candidates(union)
     if valid := next(filter(is_valid, candidates), None):
         return valid
 

@@ -10,10 +10,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import MISSING, replace
 from typing import Any
 
-from ._fields import list_field_names
+from ._fields import list_field_names, list_fields
 from ._types import is_model, is_named_tuple
-from ._unions import list_candidates
-from ._validation import Renamer, attempt
+from ._validation import Renamer, attempt, prove_candidates
 from ._walk import SCALARS, Node, list_types
 from ._wire import parse_scalar
 
@@ -112,7 +111,7 @@ class Parser:
         return parsed[best]
 
     def _list_candidates(self, union: Node) -> list[Node]:
-        return list_candidates(union)
+        return prove_candidates(union)
 
     def _parse_model(self, node: Node) -> object:
         """Parses a model, or a part of one."""
@@ -139,6 +138,12 @@ class Parser:
         return self._construct(node, members) if dataclasses.is_dataclass(node.origin) else members
 
     def _construct(self, node: Node, members: dict[str, object]) -> object:
+        # Its constructor would take the default in silence.
+        if hasattr(node.origin, "__pydantic_validator__"):
+            fields = list_fields(node.kind, getattr(node.origin, "__pydantic_config__", {}))
+            aliased = [one.name for one in fields if one.name in members and (one.name,) not in one.routes]
+            self.issues += [f"{node.path}.{name} has an alias, which works only in a model" for name in aliased]
+
         record, error = attempt(lambda: node.origin(**members))
         if error is None:
             return record

@@ -7,6 +7,7 @@ fields all have defaults accepts them.
 from __future__ import annotations
 
 import typing
+from collections import Counter
 from typing import Any
 
 from ._types import reads_raw
@@ -86,23 +87,28 @@ def _list_leaves(node: Node) -> list[Node]:
 
 def _list_tag_keys(classes: list[Node], discriminator: object) -> set[str]:
     """Returns the properties that distinguish the classes."""
-    fields = [field for one in classes for field in one.passed]
     if isinstance(discriminator, str):
-        return {one.path for one in fields if one.field.name == discriminator}
+        return {field.path for one in classes for field in one.passed if field.field.name == discriminator}
 
-    literals = [one for one in fields if one.origin is typing.Literal]
-    by_path = {one.path: [other for other in literals if other.path == one.path] for one in literals}
-    shared = {path for path, found in by_path.items() if len(found) == len(classes)}
-
+    literals = [literal for one in classes for literal in _list_literals(one)]
+    shared = {path for path, count in Counter(one.path for one in literals).items() if count == len(classes)}
     # A `Literal` with several values may be a choice, such as a version. It is a tag only if each class has it.
     tags = {one.path for one in literals if len(one.arguments) == 1 or (one.path in shared and _is_allowed(one))}
-    # A tag that only some classes have counts unless another class takes any value for it.
-    return tags & shared or tags - {one.path for one in fields if one.origin is not typing.Literal}
+    return tags & shared or tags
+
+
+def _list_literals(leaf: Node) -> list[Node]:
+    """Returns the fields that allow only constants, or None."""
+    options = [[one for one in _list_leaves(field) if one.takes_value] for field in leaf.passed]
+    return [found[0] for found in options if len(found) == 1 and found[0].origin is typing.Literal]
 
 
 def _is_named(leaf: Node, keys: set[str]) -> bool:
-    tags = [one for one in leaf.passed if one.path in keys and one.origin is typing.Literal]
-    return all(map(_is_allowed, tags)) if tags else leaf.form != "class" or _is_open(leaf)
+    """A class without the tag stays if it has such a field of another type, or may keep any key."""
+    if leaf.form != "class":
+        return True
+    tags = [one for one in _list_literals(leaf) if one.path in keys]
+    return all(map(_is_allowed, tags)) if tags else _is_open(leaf) or any(one.path in keys for one in leaf.passed)
 
 
 def _is_allowed(literal: Node) -> bool:

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from ._fields import Config, Route, list_fields
 from ._types import is_model, is_named_tuple, list_validators, reads_field_raw, reads_raw
-from ._unions import find_discriminator, list_candidates
+from ._unions import count_keys, find_discriminator, list_candidates
 from ._walk import Node
 
 
@@ -51,7 +51,7 @@ def copy_class(kind: Any, fields: dict[str, Any], config: Any, **validators: Any
 
 
 class _Doubt(NamedTuple):
-    """pydantic would give a union's value a class to which it does not belong."""
+    """pydantic would accept a value, but drop a part of it, or give it a class to which it does not belong."""
 
     issues: list[str]
     result: object
@@ -103,13 +103,19 @@ class Renamer:
     def _rename_fields(self, node: Node) -> Any:
         extra = "forbid" if is_named_tuple(node.origin) else (node.inner_config or {}).get("extra")
         self.ignored.extend(f"{node.path}.{key}" for key in node.undeclared if extra != "allow")
+        for child in node.children:
+            if child.value is MISSING and child.route and len(child.route) == len(child.accepted):
+                spelling = ".".join(map(str, child.accepted))
+                self.doubts.append(_Doubt([f"{child.path} must be spelled {spelling}"], None, is_read_raw=False))
 
         # The stack's names stay if they can, because a validator may read them.
-        renamed = copy.deepcopy(node.value) if any(len(one.route) > 1 for one in node.passed) else node.value.copy()
+        renamed = node.value.copy()
         keeps_names = extra == "forbid" and self.is_read_raw
         for child in node.passed:
             renamer = replace(self, is_read_raw=True) if reads_field_raw(node.kind, child.field.name) else self
-            _put(renamed, child.route, child.route if keeps_names else child.accepted, renamer.rename(child))
+            key = (child.route if keeps_names else child.accepted)[0]
+            whole = renamed[key if isinstance(renamed, list) or key in renamed else child.route[0]]
+            renamed[key] = _replace_part(whole, child.route[1:], renamer.rename(child))
 
         if extra == "forbid" and not keeps_names:
             for key in {one.route[0] for one in node.passed} - {one.accepted[0] for one in node.passed}:
@@ -124,7 +130,7 @@ class Renamer:
         if not any(one.children for one in members):
             return union.value
 
-        candidates = list_candidates(union)
+        candidates = prove_candidates(union) if self.may_validate else list_candidates(union)
         trials = {one: replace(self, ignored=[], doubts=[]) for one in candidates or members}
         renamed = {one: trial.rename(one) for one, trial in trials.items()}
         ranked = sorted(trials, key=lambda one: (len(trials[one].ignored), _rank_spelling(one)))
@@ -174,16 +180,31 @@ class Renamer:
         return getattr(model.model_validate({alias: value}), name)
 
 
+def prove_candidates(union: Node) -> list[Node]:
+    """A class that declares fewer keys is a candidate if its validator may read the others. Here it must show that."""
+    candidates = list_candidates(union)
+    most = max(map(count_keys, candidates)) if len(candidates) > 1 else (0, 0)
+    return [one for one in candidates if one.form != "class" or count_keys(one) >= most or _reads_undeclared(one)]
+
+
+def _reads_undeclared(member: Node) -> bool:
+    declared = (
+        {key: one for key, one in member.value.items() if key not in member.undeclared} if member.undeclared else None
+    )
+    return declared is None or Renamer().parse(member) != Renamer().parse(replace(member, value=declared))
+
+
 def _rank_spelling(member: Node) -> tuple[bool, int]:
     """A dict comes before a class, because it keeps every name. Then the class with the stack's spelling wins."""
     return member.form == "class", -sum(one.route == one.accepted for one in member.passed if member.form == "class")
 
 
-def _put(target: Any, route: Route, accepted: Route, member: object) -> None:
-    for step, key in zip(route[:-1], accepted, strict=False):
-        target[key] = target[step]
-        target = target[key]
-    target[accepted[-1]] = member
+def _replace_part(whole: Any, route: Route, part: object) -> object:
+    if not route:
+        return part
+    changed = whole.copy()
+    changed[route[0]] = _replace_part(whole[route[0]], route[1:], part)
+    return changed
 
 
 def _contains(whole: object, part: object) -> bool:

@@ -152,7 +152,7 @@ def _list_field_nodes(node: Node) -> list[Node]:
 
 
 def _follow(value: Any, steps: Route) -> tuple[Route, Any]:
-    """Returns the route as the stack spells it, and the value at its end."""
+    """Returns the route as the stack spells it, and the value at its end. Inside an `AliasPath`, spelling counts."""
     route: list[Any] = []
     for step in steps:
         key = find_key(value, str(step)) if isinstance(value, dict) else step
@@ -161,7 +161,7 @@ def _follow(value: Any, steps: Route) -> tuple[Route, Any]:
             return tuple(route), MISSING
         route.append(key)
         value = value[key]
-    return tuple(route), value
+    return tuple(route), value if tuple(route) == steps else MISSING
 
 
 def list_types(node: Node, seen: list[Any] | None = None) -> Iterator[Node]:

@@ -46,8 +46,8 @@ def _takes_value(secret: Node) -> bool:
 
 
 def _hides_parts(node: Node) -> bool:
-    """Whether a token stands for a whole list or dict. Only in JSON can a string token do that."""
-    return is_token(node.value) and (node.form == "json" or not isinstance(node.value, (str, int, float)))
+    """Whether a token stands for a whole list or dict, or only a validator can read the value."""
+    return not node.takes_value or (is_token(node.value) and not isinstance(node.value, (str, int, float)))
 
 
 def _list_members(union: Node) -> list[Node]:

@@ -102,6 +102,32 @@ def test_a_validator_around_the_union_may_add_the_new_field(repairs: bool) -> No
     assert (type(received), received.vault) == (snapshot, "default" if repairs else None)
 
 
+@pytest.mark.parametrize("outer", [a_dataclass, a_model])
+@pytest.mark.parametrize("reads_name", [False, True])
+def test_a_class_with_a_validator_gets_other_keys_only_if_it_reads_them(outer: Any, reads_name: bool) -> None:
+    class Discard(BaseModel):
+        reason: str = ""
+
+        @pydantic.model_validator(mode="before")
+        @classmethod
+        def convert(cls, given: dict[str, Any]) -> dict[str, Any]:
+            return {"reason": given.get("name", "")} if reads_name else given
+
+    snapshot = declare(a_model)[0]
+
+    received = delete(outer("Volume", on_delete=(Discard | snapshot,)), {"on_delete": {"name": "last"}}).on_delete
+
+    assert type(received) is (Discard if reads_name else snapshot)
+
+
+@each_form
+@pytest.mark.parametrize("tag", [Literal["b"] | None, str])
+def test_a_tag_that_names_another_class_counts_more_than_the_keys(outer: Any, inner: Any, tag: Any) -> None:
+    first, second = inner("A", kind=(Literal["a"] | None,), size=(int,)), inner("B", kind=(tag,))
+
+    assert type(parse(outer("Volume", value=(first | second,)), {"value": {"kind": "b", "size": 1}}).value) is second
+
+
 def test_a_validator_may_convert_the_tag() -> None:
     hot, cold = (
         a_model(name, kind=(Annotated[Literal[name], BeforeValidator(str.lower)],), keep_days=(int, 1))
@@ -168,11 +194,51 @@ Tree = TypeAliasType("Tree", "list[Tree] | Rule")
         (Json[Rule] | None, json.dumps(GIVEN), lambda value: value),
         (Secret[Rule], GIVEN, lambda value: value.get_secret_value()),
         (Aliased, {"window": {"keep_days": 365}}, lambda value: value.window),
-        (Flat, {"More": {"firstRule": GIVEN}}, lambda value: value.rule),
+        (Flat, {"More": {"first_rule": GIVEN}}, lambda value: value.rule),
     ],
 )
 def test_another_spelling_never_gets_the_default(hint: Any, given: object, read: Any) -> None:
     assert read(parse(a_model("Properties", value=(hint,)), {"value": given}).value).keep_days == 365
+
+
+@pydantic.dataclasses.dataclass
+class Topic:
+    topic_name: str = Field("default", alias="topicName")
+
+
+@pytest.mark.parametrize(
+    ("kind", "given", "issue"),
+    [
+        (
+            a_model("Topic", topic_name=(str, Field("default", validation_alias=AliasPath("more", "topic_name")))),
+            {"more": {"topicName": "orders"}},
+            "properties.more.topicName must be spelled more.topic_name",
+        ),
+        (Topic, {"topicName": "orders"}, "properties.topic_name has an alias, which works only in a model"),
+    ],
+)
+def test_a_name_that_would_get_its_default_is_rejected_and_its_deployed_thing_is_deleted(
+    kind: Any, given: dict[str, object], issue: str
+) -> None:
+    with pytest.raises(DeploymentFailed, match=issue):
+        parse(kind, given)
+
+    assert delete(kind, given).topic_name == "default"
+
+
+def test_the_rollback_of_an_update_that_is_as_invalid_as_the_deployed_properties_succeeds() -> None:
+    handlers, applied = [Handler(), Handler(a_model("Volume", on_delete=(declare(a_model)[0],), size=(int,)))], []
+    for handler in handlers:
+        handler.apply(applied.append)
+    resource = LocalResource(lambda event, context: handlers[0](event, context))
+    resource.create(on_delete={"name": "last"}, size=1)
+
+    handlers.pop(0)
+    with pytest.raises(DeploymentFailed, match="vault"):
+        resource.update(size=2)
+    resource.update(on_delete={"name": "last", "vault": "cold"})
+
+    assert len(applied) == 2
 
 
 def test_a_dataclass_gets_the_type_argument_of_its_base() -> None:

@@ -13,7 +13,7 @@ from custom_resource_kit import Handler, ReadResult
 from custom_resource_kit.testing import LocalResource
 from defined import add, read_properties, receive
 from moto import mock_aws
-from pydantic import AliasPath, BaseModel, Field, Json, RootModel, Secret, SecretBytes, SecretStr, create_model
+from pydantic import AliasPath, BaseModel, BeforeValidator, Field, Json, RootModel, Secret, SecretBytes, SecretStr, create_model
 from typing_extensions import NotRequired, TypeAliasType, TypedDict
 
 PLAIN = "hunter2"
@@ -117,6 +117,7 @@ class SecretReference:
         (OneOrMany[SecretStr], [PLAIN], ["[0]"]),
         (LoginTuple, LoginTuple("ann", PLAIN), ["[1]"]),
         (LoginTuple, {"user": "ann", "password": PLAIN}, [".password"]),
+        (Annotated[Login, BeforeValidator(json.loads)], json.dumps({"api_key": PLAIN}), [""]),
         (Box[SecretStr], {"content": PLAIN}, [".content"]),
         (Json[Login], json.dumps({"apiKey": PLAIN}), [".apiKey"]),
         (Json[Login] | None, Fn.to_json_string({"api_key": PLAIN, "user": TOKEN}), [""]),

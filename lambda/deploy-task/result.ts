@@ -6,17 +6,37 @@ import { findFields } from '../shared/aws/fields';
 import { isRecord, toRecord } from '../shared/values';
 
 const FAILED = /^(?:fail(?:ed|ure)?|error|fatal)$/i;
+const STATUS_CODE = /^(?:http_?)?(?:status|code|status_?code)$/i;
 
-/** How functions commonly report a failure instead of throwing it. This is a guess, so it only causes a warning. */
-const SIGNS: readonly (readonly [name: RegExp, isFailure: (value: unknown) => boolean])[] = [
+type Sign = readonly [name: RegExp, matches: (value: unknown) => boolean];
+
+const isSet = (value: unknown): boolean => Boolean(value) && !isEmpty(value);
+
+/** How functions commonly report a failure instead of throwing it. */
+const FAILURE: readonly Sign[] = [
   [/^(?:status|state|result|outcome|severity)$/i, (value) => FAILED.test(String(value))],
-  [/^(?:http_?)?(?:status|code|status_?code)$/i, (value) => /^[45]\d\d$/.test(String(value))],
+  [STATUS_CODE, (value) => /^[45]\d\d$/.test(String(value))],
   [/^(?:ok|success|successful|succeeded)$/i, (value) => value === false],
   [/^(?:exit|return)_?code$/i, (value) => /^-?[1-9]\d*$/.test(String(value))],
-  [/^(?:errors|error_?(?:message|type))$/i, (value) => Boolean(value) && !isEmpty(value)],
-  // In JSON, an `Error` is an empty object.
-  [/^(?:err|error)$/i, (value) => isRecord(value) || (Boolean(value) && !isEmpty(value))],
+  // JSON keeps `$fault` of the AWS SDK's errors, and `syscall` of those of Node.js.
+  [/^(?:error_?(?:message|type)|\$fault|syscall)$/i, isSet],
+  // In JSON, any other `Error` is an empty object.
+  [/^(?:err|error)$/i, (value) => isRecord(value) || isSet(value)],
 ];
+
+/** A job that has succeeded may list the rows that it has skipped. */
+const SKIPPED: readonly Sign[] = [[/^errors$/i, isSet]];
+
+const GONE: readonly Sign[] = [
+  [STATUS_CODE, (value) => /^(?:404|410)$/.test(String(value))],
+  [/^(?:name|error_?type)$/i, (value) => /NotFound|NoSuch/.test(String(value))],
+];
+
+export interface Suspicion {
+  /** What the job has returned, such as `a result with ok: false`. */
+  readonly sign: string;
+  readonly isFailure: boolean;
+}
 
 /** @throws unless the result meets the job's `expect` */
 export function checkResult(result: unknown, expect: readonly SentCheck[] = []): void {
@@ -32,15 +52,43 @@ export function checkResult(result: unknown, expect: readonly SentCheck[] = []):
   }
 }
 
-/** @returns the end of a warning, if the result looks like a failure */
-export function describeSuspectResult(result: unknown): string | undefined {
-  const sign = findSign(result);
-  return (
-    sign &&
-    `has returned ${sign}, but any result counts as a success. To fail the deployment, declare the result ` +
-      "of a success in the job's option expect. To accept every result, set expect to an empty list."
-  );
+/**
+ * Judges the result of a job without `expect`.
+ *
+ * | the result                                                  | the job                               |
+ * |-------------------------------------------------------------|---------------------------------------|
+ * | has a sign of failure, but `onDestroy` found its thing gone | succeeds with a warning               |
+ * | has a sign of failure                                       | fails, except in a rollback (run.ts)  |
+ * | is `false`, or lists `errors`                               | succeeds with a warning               |
+ * | is anything else                                            | succeeds                              |
+ */
+export function judgeResult(result: unknown, isOnDestroy: boolean): Suspicion | undefined {
+  const failure = typeof result === 'string' && FAILED.test(result) ? quoteResult(result) : findSign(result, FAILURE);
+  if (failure && isOnDestroy && findSign(result, GONE)) return { sign: failure, isFailure: false };
+  if (failure) return { sign: failure, isFailure: true };
+
+  const doubt = result === false ? quoteResult(result) : findSign(result, SKIPPED);
+  return doubt ? { sign: doubt, isFailure: false } : undefined;
 }
+
+/** @returns the end of a failure's reason. A stack that is being deleted cannot get an `expect` any more. */
+export function describeFailure(
+  sign: string,
+  { requestType, logicalResourceId }: { readonly requestType: string; readonly logicalResourceId: string },
+): string {
+  const fix =
+    requestType === 'Delete'
+      ? `To delete the stack without the job, run aws cloudformation delete-stack with --retain-resources ${logicalResourceId}`
+      : `If that is a success, ${DECLARE_SUCCESS}`;
+  return `has returned ${sign}. ${fix}`;
+}
+
+/** @returns the end of a warning */
+export function describeDoubt(sign: string): string {
+  return `has returned ${sign}, but counts as a success. To decide yourself, ${DECLARE_SUCCESS}.`;
+}
+
+const DECLARE_SUCCESS = "declare a successful result in the job's option expect. An empty list accepts every result";
 
 /** Of an error's object, only the message is shown. */
 function readMessage(field: unknown): string[] {
@@ -48,11 +96,10 @@ function readMessage(field: unknown): string[] {
   return message === undefined || typeof message === 'object' ? [] : [String(message)];
 }
 
-function findSign(result: unknown): string | undefined {
-  if (result === false || (typeof result === 'string' && FAILED.test(result))) return quoteResult(result);
+function findSign(result: unknown, signs: readonly Sign[]): string | undefined {
   const [name, value] =
     Object.entries(toRecord(result)).find((field) =>
-      SIGNS.some(([pattern, isFailure]) => pattern.test(field[0]) && isFailure(field[1])),
+      signs.some(([pattern, matches]) => pattern.test(field[0]) && matches(field[1])),
     ) ?? [];
   return name && `a result with ${name}: ${quoteResult(value)}`;
 }

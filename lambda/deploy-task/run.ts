@@ -6,7 +6,7 @@ import { expectNewCode } from './functions';
 import type { Job, JobState } from './job';
 import { pickOutputs } from './outputs';
 import { computeRunId } from './plan';
-import { checkResult, describeSuspectResult } from './result';
+import { checkResult, describeDoubt, describeFailure, judgeResult } from './result';
 import { classifyStartError, Declined, type TransientFailure } from './transient-failures';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../src/wire';
 import { STOP_RESERVE_SECONDS, type SentTask } from '../../src/wire/deploy-task';
@@ -18,7 +18,9 @@ import { PROPAGATION_MS, readStatus } from '../shared/denied';
 import { formatDuration, formatError, joinSentences } from '../shared/reason';
 import {
   createStackQuery,
+  isRollbackPhase,
   preferLocalStacks,
+  readRootPhaseOfDelete,
   readStackPhase,
   type StackPhase,
   type StackQuery,
@@ -176,13 +178,9 @@ export class Run {
 
     if (state.status === 'succeeded') {
       const expect = this.task.job.kind === 'container' ? [] : this.task.job.expect;
-      const suspicion = expect === undefined ? describeSuspectResult(state.result) : undefined;
-      if (suspicion !== undefined) {
-        this.request.log.warn(`${this.request.logicalResourceId}: ${name} ${suspicion}`, { link: state.link });
-      }
-
       try {
-        checkResult(state.result, expect);
+        if (expect === undefined) await this.#rejectFailedResult(state.result, state.link);
+        else checkResult(state.result, expect);
         return { outputs: pickOutputs(this.task, state.result) };
       } catch (error) {
         return fail(`${name} ${formatError(error)}`);
@@ -228,10 +226,34 @@ export class Run {
     }
   }
 
+  /** A rollback cannot get an `expect`, and may run a job whose result an earlier version has accepted. */
+  async #rejectFailedResult(result: unknown, link: string): Promise<void> {
+    const { requestType, logicalResourceId, log } = this.request;
+    const suspicion = judgeResult(result, requestType === 'Delete');
+    if (suspicion === undefined) return;
+
+    const { sign, isFailure } = suspicion;
+    if (isFailure && !(await this.#runsInRollback())) throw new Error(describeFailure(sign, this.request));
+    log.warn(`${logicalResourceId}: ${this.#job.name} ${describeDoubt(sign)}`, { link });
+  }
+
+  /** Whether the job is meant to run in a rollback or a deletion. */
+  get #mayUndo(): boolean {
+    const { requestType } = this.request;
+    return requestType === 'Delete' || (requestType === 'Update' && this.task.runOnRollback === true);
+  }
+
+  /** Returns false if that is unknown. A nested stack is deleted when the creation of its root is rolled back. */
+  async #runsInRollback(): Promise<boolean> {
+    if (!this.#mayUndo) return false;
+    const read = this.request.requestType === 'Delete' ? readRootPhaseOfDelete : readStackPhase;
+    const phase = await this.queryStack(read).catch(() => undefined);
+    return phase !== undefined && phase !== 'stale' && isRollbackPhase(phase);
+  }
+
   /** Returns false if that is unknown, or if the job may be meant to run in a rollback or a deletion. */
   async #isCancelled(): Promise<boolean> {
-    const { requestType } = this.request;
-    if (requestType === 'Delete' || (requestType === 'Update' && this.task.runOnRollback)) return false;
+    if (this.#mayUndo) return false;
     const phase = await this.readStackPhase().catch(() => undefined);
     return phase !== undefined && phase !== 'deploying' && phase !== 'paused';
   }

@@ -12,8 +12,8 @@ export interface JobResultOptions {
    * The path `''` is the whole result. A boolean is `'true'` or `'false'`, also in Python. An empty list accepts every
    * result without a warning. A change makes the job run again, except with `Runs.ONCE`.
    *
-   * @default - every result is a success. If it looks like a failure, the log of the function that starts the job has a
-   * warning
+   * @default - a common sign of failure fails the job, such as `{ statusCode: 500 }`, `{ ok: false }` or `{ error }`. In
+   * a rollback it is only logged, like `false`, a list of `errors`, and a 404 in `onDestroy`
    */
   readonly expect?: AwsResponseCheck[];
 }

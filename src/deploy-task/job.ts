@@ -22,9 +22,9 @@ export class Job {
   /**
    * Creates a function for an ordinary Lambda handler, invokes it, and waits for its result.
    *
-   * The Lambda handler fails the job by throwing an error, or by a result that does not meet `expect`. The fields of
-   * that result are the outputs. The job runs again when its bundle, files, environment or payload change. To give the
-   * function further permissions, grant them to the `DeployTask`.
+   * The Lambda handler fails the job by throwing an error, or by a result that reports a failure (see `expect`). The
+   * fields of its result are the outputs. The job runs again when its bundle, files, environment or payload change. To
+   * give the function further permissions, grant them to the `DeployTask`.
    *
    * Limits: the function can run for up to 30 minutes, and its result can have up to 256 KB.
    *
@@ -37,8 +37,8 @@ export class Job {
   /**
    * Invokes a function, in any language, and waits for its result.
    *
-   * The function can run for its full timeout. It fails the job by throwing an error, or by a result that does not
-   * meet `expect`. The fields of that result are the outputs.
+   * The function can run for its full timeout. It fails the job by throwing an error, or by a result that reports a
+   * failure (see `expect`). The fields of its result are the outputs.
    *
    * Limits: the result can have up to 256 KB. Lambda cannot stop an invocation that has started.
    *

@@ -36,13 +36,13 @@ describe.each([BUILD, EXECUTION, INVOCATION])('$name', (kind) => {
 });
 
 test.each([{ headers: { Authorization: 'Bearer hunter2' } }, JSON.stringify({ password: 'hunter2' })])(
-  'neither the reason nor the warning shows the secret in the error %j',
+  'no reason shows the secret in the error %j',
   async (error) => {
     const declare = playResult({ error });
 
     const shown = [
       (await aResource().create(declare([{ path: 'error', empty: true, reasonPath: 'error' }]))).reason,
-      ...(await listWarnings(declare())),
+      (await aResource().create(declare())).reason,
     ];
 
     expect(shown).toEqual(Array(2).fill(expect.stringMatching(/error(:| is) /)));
@@ -101,9 +101,20 @@ test.each<[unknown, string]>([
   [{ success: false }, 'a result with success: false'],
   [{ returncode: 1 }, 'a result with returncode: 1'],
   [{ error: 'password=hunter2 is wrong' }, 'a result with error: "password=**** is wrong"'],
-  [{ errors: [{ config: 'hunter2' }] }, 'a result with errors: a list'],
+  [{ ok: false, errors: ['No table'] }, 'a result with ok: false'],
+  [{ name: 'AccessDenied', $fault: 'client' }, 'a result with $fault: "client"'],
+  [{ code: 'ECONNREFUSED', syscall: 'connect' }, 'a result with syscall: "connect"'],
+  [{ statusCode: 404 }, 'a result with statusCode: 404'],
   [{ error: new Error('No table') }, 'a result with error: an object'],
   ['FAILED', '"FAILED"'],
+])('without expect, %j fails', async (result, sign) => {
+  const { status, reason } = await aResource().create(playResult(result)());
+
+  expect([status, reason]).toEqual(['FAILED', expect.stringContaining(`The function has returned ${sign}. If that`)]);
+});
+
+test.each<[unknown, string]>([
+  [{ errors: [{ config: 'hunter2' }] }, 'a result with errors: a list'],
   [false, 'false'],
 ])('without expect, %j succeeds with a warning', async (result, sign) => {
   const [warning, ...others] = await listWarnings(playResult(result)());
@@ -122,9 +133,9 @@ test.each<unknown>([
   expect(await listWarnings(playResult(result)())).toEqual([]);
 });
 
-describe("the warning's advice works", () => {
+describe('a declared result', () => {
   test('a new expect runs the job again, and the rollback of its failure does not', async () => {
-    const [declare, resource] = [playResult({ Status: 'FAILED' }), aResource()];
+    const [declare, resource] = [playResult({ Status: 'SKIPPED' }), aResource()];
     await resource.create(declare());
 
     const { status, rollback } = await resource.update(declare(SUCCEEDS));
@@ -134,5 +145,51 @@ describe("the warning's advice works", () => {
 
   test('an empty list accepts every result', async () => {
     expect(await listWarnings(playResult({ Status: 'FAILED' })([]))).toEqual([]);
+  });
+});
+
+describe('a job that an earlier version has accepted', () => {
+  const FAILURE = { statusCode: 500 };
+
+  test('does not run in an Update that changes nothing about it', async () => {
+    const resource = aResource();
+    const task = playResult({})();
+    await resource.create(task);
+    playResult(FAILURE);
+
+    const { status } = await resource.update({ ...task, timeoutSeconds: 60 });
+
+    expect([status, world.states]).toEqual(['SUCCESS', ['ended']]);
+  });
+
+  test.each([
+    ['UPDATE_IN_PROGRESS', 'FAILED'],
+    ['UPDATE_ROLLBACK_IN_PROGRESS', 'SUCCESS'],
+    ['AN_UNKNOWN_STATUS', 'FAILED'],
+  ])('with runOnRollback, in %s, is a %s', async (stackStatus, status) => {
+    const resource = aResource({ rollback: false });
+    const task = { ...playResult({})(), runOnRollback: true };
+    await resource.create(task);
+    playResult(FAILURE);
+    world.readStackStatus = () => stackStatus;
+
+    expect(await resource.update({ ...task, version: 'other' })).toMatchObject({ status });
+    expect(world.states).toEqual(['ended', 'ended']);
+  });
+
+  test.each<[unknown, string, string]>([
+    [FAILURE, 'DELETE_IN_PROGRESS', 'FAILED'],
+    [{ ok: false, deleted: 404 }, 'DELETE_IN_PROGRESS', 'FAILED'],
+    [{ statusCode: 404, error: 'No such tenant' }, 'DELETE_IN_PROGRESS', 'SUCCESS'],
+    [{ name: 'NoSuchBucket', $fault: 'client' }, 'DELETE_IN_PROGRESS', 'SUCCESS'],
+    [FAILURE, 'ROLLBACK_IN_PROGRESS', 'SUCCESS'],
+  ])('as onDestroy, with %j in %s, is a %s', async (result, stackStatus, status) => {
+    const resource = aResource();
+    await resource.create({ ...playResult(result)(), runs: 'destroy' });
+    world.readStackStatus = () => stackStatus;
+
+    const { status: actual, reason = '' } = await resource.delete();
+
+    expect([actual, reason.includes('--retain-resources'), world.states]).toEqual([status, status === 'FAILED', ['ended']]);
   });
 });

@@ -7,10 +7,10 @@ export enum OutputType {
   /** A string. Read it with `getAttString`. */
   STRING = 'string',
 
-  /** A number. Read it with `getAttNumber`. */
+  /** A number. Read it with `getAttNumber`, or with `getAttString` to put it into a string. */
   NUMBER = 'number',
 
-  /** A boolean. Read it with `getAttBoolean`. */
+  /** A boolean. Read it with `getAttBoolean`, or with `getAttString` to put it into a string. */
   BOOLEAN = 'boolean',
 
   /** A list of strings. Read it with `getAttStringList`. */

@@ -9,7 +9,7 @@ export interface Outputs {
   readonly [name: string]: OutputType;
 }
 
-/** The method that reads an output of each type. */
+/** The method that keeps the type of an output. */
 const GETTERS: Record<OutputType, string> = {
   [OutputType.STRING]: 'getAttString',
   [OutputType.NUMBER]: 'getAttNumber',
@@ -52,7 +52,7 @@ export interface ReadOutput {
   readonly wanted?: OutputType;
 }
 
-/** Throws unless the output is declared with the type that the stack expects. */
+/** Throws unless the output is declared with the type that the stack expects. Any scalar can be read as a string. */
 export function checkOutput(scope: IConstruct, outputs: Outputs, { name, wanted }: ReadOutput): void {
   const declared = Object.hasOwn(outputs, name) ? outputs[name] : undefined;
   if (declared === undefined) {
@@ -62,13 +62,17 @@ export function checkOutput(scope: IConstruct, outputs: Outputs, { name, wanted 
         'Correct the name, or add it to outputs.',
     );
   }
-  if (wanted !== undefined && declared !== wanted) {
-    throw misuse(
-      scope,
-      `The output ${JSON.stringify(name)} is a ${declared}, not a ${wanted}. Read it with ` +
-        `${spellName(GETTERS[declared])} instead of ${spellName(GETTERS[wanted])}.`,
-    );
-  }
+  if (wanted === undefined || wanted === declared) return;
+
+  const isScalar = declared === OutputType.NUMBER || declared === OutputType.BOOLEAN;
+  if (isScalar && wanted === OutputType.STRING) return;
+
+  const getters = [GETTERS[declared], ...(isScalar ? [GETTERS[OutputType.STRING]] : [])];
+  throw misuse(
+    scope,
+    `The output ${JSON.stringify(name)} is a ${declared}, not a ${wanted}. Read it with ` +
+      `${getters.map(spellName).join(' or ')} instead of ${spellName(GETTERS[wanted])}.`,
+  );
 }
 
 function describeOutputs(outputs: Outputs): string {

@@ -139,7 +139,8 @@ test('an output is read from the resource that keeps it, with its declared type 
 
   const [keeper] = theOne(stack, 'Custom::AwsCallOutput');
   expect(stack.resolve(task.getAttNumber('schema.version'))).toEqual({ 'Fn::GetAtt': [keeper, 'schema.version'] });
-  expect(() => task.getAttString('schema.version')).toThrow(/Read it with getAttNumber/);
+  expect(stack.resolve(task.getAttString('schema.version'))).toEqual({ 'Fn::GetAtt': [keeper, 'schema.version'] });
+  expect(() => task.getAttBoolean('schema.version')).toThrow(/Read it with getAttNumber or getAttString/);
   expect(() => task.getAttString('other')).toThrow(/not declared/);
 });
 

@@ -595,6 +595,20 @@ describe('outputs', () => {
     });
   });
 
+  test('a number or a boolean that is read as a string reaches a handler as one, and otherwise keeps its type', () => {
+    const stack = aStack();
+    const user = aResource(stack, { outputs });
+    const strings = { port: user.getAttString('port'), tls: user.getAttString('endpoint.tls') };
+    const typed = { port: user.getAttNumber('port'), tls: user.getAttBoolean('endpoint.tls') };
+    const properties = { strings, typed, untyped: user.getAtt('port'), name: `port-${strings.port}` };
+    new TypedCustomResource(stack, 'Reader', { provider: aProvider(stack), resourceType: 'Custom::Reader', properties });
+
+    const { Properties } = Template.fromStack(stack).toJSON().Resources.Reader;
+
+    expect(Properties.name).toEqual({ 'Fn::Join': ['', ['port-', { 'Fn::GetAtt': ['User', 'port'] }]] });
+    expect(Properties.PropertyTypes).toBe('{"typed":{"port":0,"tls":false},"untyped":0}');
+  });
+
   test('are tokens of their type', () => {
     const user = aResource(aStack(), { outputs });
 
@@ -643,9 +657,9 @@ describe('outputs', () => {
       `The output "constructor" is not declared. ${declared} Correct the name, or add it to outputs.`,
     ],
     [
-      'a number as a string',
-      (user) => user.getAttString('port'),
-      'The output "port" is a number, not a string. Read it with getAttNumber instead of getAttString.',
+      'a list as a string',
+      (user) => user.getAttString('hosts'),
+      'The output "hosts" is a string list, not a string. Read it with getAttStringList instead of getAttString.',
     ],
     [
       'a string as a number',
@@ -663,9 +677,9 @@ describe('outputs', () => {
       'The output "hosts" is a string list, not a boolean. Read it with getAttStringList instead of getAttBoolean.',
     ],
     [
-      'a boolean as a string',
-      (user) => user.getAttString('endpoint.tls'),
-      'The output "endpoint.tls" is a boolean, not a string. Read it with getAttBoolean instead of getAttString.',
+      'a boolean as a number',
+      (user) => user.getAttNumber('endpoint.tls'),
+      'The output "endpoint.tls" is a boolean, not a number. Read it with getAttBoolean or getAttString instead of getAttNumber.',
     ],
   ])('reading %s is an error', (_name, read, message) => {
     const user = aResource(aStack(), { outputs });

@@ -48,6 +48,7 @@ export async function startEmulator(provide: Provide = (_, name) => ({ Ref: name
     const { QueueName } = toRecord(tryParseJson(body));
     const before = stacks.get(StackName);
     if (Action === 'DescribeStacks') return before ? describe(before) : toError('The stack does not exist');
+    if (Action === 'GetTemplate') return `<TemplateBody>${escapeXml(JSON.stringify(before))}</TemplateBody>`;
     if (Action === 'ListStacks') return [...stacks.keys()].map((name) => `<StackName>${name}</StackName>`).join('');
     if (QueueName !== undefined) return JSON.stringify({ QueueUrl: findQueue(String(QueueName)) });
     if (Action === 'CreateStack' && before !== undefined) return toError('AlreadyExistsException');

@@ -3,12 +3,14 @@
  *
  * | the emulator's response                         | the resource                                         |
  * |-------------------------------------------------|------------------------------------------------------|
- * | a rejection                                     | is a stand-in (`aws-resource.ts`)                    |
+ * | a new resource's name is taken                  | fails (`adoption.ts`)                                |
+ * | any other rejection                             | is a stand-in (`aws-resource.ts`)                    |
  * | no ID, after an update of a resource with an ID | stays as it was, and the update is a stand-in        |
  * | no ID otherwise                                 | is a stand-in                                        |
  * | another ID, although the identity is the same   | has that ID, and the update is a stand-in            |
  * | no real value for the ID or an attribute        | exists, and that value is a stand-in                 |
  */
+import { rejectAdoption, rejectConflict } from './adoption';
 import { findTakenName } from './emulated-names';
 import { Emulator } from './emulator';
 import { allowPlainHttp, correctValue, declare, getCorrection } from './emulator-differences';
@@ -40,7 +42,7 @@ export type Emulated = Partial<Pick<Success, 'physicalId' | 'attributes' | 'stan
 /** Deploys the resource, with these outputs besides those that every deployment has. */
 type Deploy = (outputs?: Readonly<Record<string, Value>>) => Promise<Outputs>;
 
-/** @throws EmulatorRejection, or an `Error` if the resource belongs to another state file or logical ID */
+/** @throws EmulatorRejection, or an `Error` if the thing with its name is not the resource's own */
 export async function emulate(emulation: Emulation, emulator: Emulator): Promise<Emulated> {
   const { request, isInPlace } = emulation;
   const { stack, logicalId, type, properties } = request;
@@ -51,8 +53,14 @@ export async function emulate(emulation: Emulation, emulator: Emulator): Promise
   const owner =
     findOtherOwner(before, emulator.stateFile) ??
     (takesName ? await findOwnerOfName(emulator, stack.region, declare(type, properties)) : undefined);
-  if (owner === undefined) return put(emulation, emulator, before);
-  throw new Error(`${describeOtherOwner(logicalId, owner)} To keep both, use a new state file and a second emulator.`);
+  if (owner !== undefined) {
+    throw new Error(
+      `${describeOtherOwner(logicalId, owner)} To keep both, use a new state file and a second emulator.`,
+    );
+  }
+
+  await rejectAdoption(request, emulator);
+  return put(emulation, emulator, before);
 }
 
 /**
@@ -97,6 +105,7 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
   const { Ref: ref } = await deploy().catch(async (error: unknown) => {
     // moto keeps the stack of a resource that it rejects, and would treat the next attempt as an update.
     if (before === undefined) await stack.delete().catch(() => undefined);
+    if (oldId === undefined) await rejectConflict(error, request, emulator);
     throw error;
   });
   if (ref !== undefined) return complete(emulation, emulator, { before, ref, deploy });

@@ -8,13 +8,19 @@ import { ResourceRequest } from '../resource-provider';
 import { readElement } from './xml';
 import { sha256 } from '../../../../src/wire/hash';
 import { toRecord, tryParseJson } from '../../../shared/json';
-import { Value, ValueObject } from '../../template/value';
+import { toValueObject, Value, ValueObject } from '../../template/value';
 
 const POLL_MS = 25;
 
 /** The limit for stack names: https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_CreateStack.html */
 const MAX_NAME_LENGTH = 128;
 const HASH_LENGTH = 8;
+
+/** The random part of a nested stack's name. */
+const SUFFIX = /-[A-Z\d]{12}(?=-)/g;
+
+/** The hash, and any part of a suffix before it. */
+const SHORTENED_END = /(?:-[A-Z\d]{0,12})?-[a-f\d]+$/;
 
 /** The logical ID of the stack's only resource. */
 const RESOURCE = 'Resource';
@@ -71,6 +77,15 @@ export class EmulatorStack {
     const description = await this.call('DescribeStacks', { StackName: this.name });
     const isGone = /<ErrorResponse.*does not exist|<StackStatus>DELETE_COMPLETE</s.test(description);
     return isGone ? undefined : parseOutputs(description);
+  }
+
+  /** @returns the resource as it was last deployed, or undefined if the emulator has not created it */
+  async readResource(): Promise<Declaration | undefined> {
+    if (findPhysicalId(await this.read()) === undefined) return undefined;
+
+    const body = readElement(await this.call('GetTemplate', { StackName: this.name }), 'TemplateBody');
+    const { Type, Properties } = toRecord(toRecord(toRecord(tryParseJson(body ?? '')).Resources)[RESOURCE]);
+    return { Type: String(Type), Properties: toValueObject(Properties) };
   }
 
   /**
@@ -145,6 +160,13 @@ export function deriveStackName({ stack, logicalId }: EmulatedResource): string 
   const name = `${stack.stackName}-${logicalId}`;
   if (name.length <= MAX_NAME_LENGTH) return name;
   return `${name.slice(0, MAX_NAME_LENGTH - HASH_LENGTH - 1)}-${sha256(name).slice(0, HASH_LENGTH)}`;
+}
+
+/** Whether two stack names differ only in the random suffixes of nested stacks, and in the hash of a shortened name. */
+export function isSameResource(a: string, b: string): boolean {
+  const mask = (name: string): string =>
+    name.length < MAX_NAME_LENGTH ? name.replace(SUFFIX, '-') : name.replace(SHORTENED_END, '').replace(SUFFIX, '-');
+  return mask(a) === mask(b);
 }
 
 /** Returns the value of an output that reads an attribute of the resource. */

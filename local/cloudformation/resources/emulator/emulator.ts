@@ -137,6 +137,11 @@ export class Emulator {
     return this.send({ service: 's3', region, method, url: `${this.url.replace(/\/$/, '')}/${path}` });
   }
 
+  /** Reads from a service that uses a REST protocol, and returns the body of the response even if it is an error. */
+  async get(service: string, region: string, path: string): Promise<string> {
+    return this.send({ service, region, method: 'GET', url: `${this.url.replace(/\/$/, '')}/${path}` });
+  }
+
   /** Calls a service that uses the query protocol, and returns the body of the response even if it is an error. */
   async query(service: string, region: string, parameters: Readonly<Record<string, string>>): Promise<string> {
     return this.send({ service, region, body: new URLSearchParams(parameters) });

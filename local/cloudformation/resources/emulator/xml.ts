@@ -4,6 +4,8 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '&lt;': '<',
   '&gt;': '>',
   '&quot;': '"',
+  '&#34;': '"',
+  '&#39;': "'",
   '&apos;': "'",
   '&#x27;': "'",
   '&amp;': '&',

@@ -1,0 +1,63 @@
+/**
+ * Keeps a deployment away from what the emulator already has. AWS fails with "already exists", but an emulator may hand
+ * the thing over, and then delete it with the stack.
+ *
+ * | the thing with the resource's name                        | the resource                                     |
+ * |-----------------------------------------------------------|--------------------------------------------------|
+ * | does not exist                                            | is created                                       |
+ * | is that of the same resource, from any deployment         | takes it over, so that no state file is needed   |
+ * | is any other                                              | fails                                            |
+ *
+ * A rollback is never stopped, because it returns to a thing that the stack had.
+ */
+import { findTakenName, identify } from './emulated-names';
+import { Emulator } from './emulator';
+import { declare } from './emulator-differences';
+import { deriveStackName, EmulatorRejection, EmulatorStack, isSameResource } from './emulator-stack';
+import { ResourceRequest } from '../resource-provider';
+
+/** How services reject a name that is taken. The last is that of an ECS service. */
+const NAME_CONFLICT = /already.?exist|ResourceInUse|ConflictException|not idempotent/i;
+
+export const ALREADY_EXISTS = 'already exists in the emulator.';
+
+const FIX = 'Use another name, delete the existing one, or restart the emulator.';
+
+/** @throws if the resource's name is that of another thing */
+export async function rejectAdoption(request: ResourceRequest, emulator: Emulator): Promise<void> {
+  const { stack, type, properties, phase } = request;
+  // CloudFormation overwrites an inline policy, too.
+  if (phase === 'rollback' || type === 'AWS::IAM::Policy') return;
+
+  const resource = declare(type, properties);
+  const name = await findTakenName(emulator, stack.region, { type: resource.Type, properties: resource.Properties });
+  if (name === undefined) return;
+
+  const holdsName = async (candidate: EmulatorStack): Promise<boolean> =>
+    identify(await candidate.readResource()) === identify(resource);
+  if (await holdsName(emulator.getStack(request))) return;
+  for (const earlier of await listEarlierStacks(request, emulator)) {
+    if (await holdsName(earlier)) return;
+  }
+
+  throw new Error(`${name} ${ALREADY_EXISTS} ${FIX}`);
+}
+
+/** Fails a new resource whose name the emulator rejects. As a stand-in, it would lead functions to the other thing. */
+export async function rejectConflict(error: unknown, request: ResourceRequest, emulator: Emulator): Promise<void> {
+  if (request.phase === 'rollback' || !(error instanceof EmulatorRejection)) return;
+  if (!NAME_CONFLICT.test(error.message)) return;
+
+  for (const earlier of await listEarlierStacks(request, emulator)) {
+    if ((await earlier.readResource()) !== undefined) return;
+  }
+
+  throw new Error(`${request.logicalId} ${ALREADY_EXISTS} ${FIX} The emulator reports: ${error.message}`);
+}
+
+/** Lists the resource's stacks from the deployments in which its nested stack had another name. */
+async function listEarlierStacks(request: ResourceRequest, emulator: Emulator): Promise<readonly EmulatorStack[]> {
+  const own = deriveStackName(request);
+  const stacks = await emulator.listStacks(request.stack.region);
+  return stacks.filter(({ name }) => name !== own && isSameResource(name, own));
+}

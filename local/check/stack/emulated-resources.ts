@@ -1,6 +1,7 @@
 /** Lets the check create a resource in the emulator only if it does not exist, and deletes exactly those afterwards. */
 import { StackEvent, STAND_IN_PREFIX } from '../../cloudformation/events/stack-event';
 import { ResourceOperation } from '../../cloudformation/resources/aws-resource';
+import { ALREADY_EXISTS } from '../../cloudformation/resources/emulator/adoption';
 import { findTakenName } from '../../cloudformation/resources/emulator/emulated-names';
 import { Emulator } from '../../cloudformation/resources/emulator/emulator';
 import { deriveStackName, EmulatedResource } from '../../cloudformation/resources/emulator/emulator-stack';
@@ -36,8 +37,10 @@ export class EmulatedResources {
 
   onEvent({ stackName, stackId, logicalId, type, reason = '' }: StackEvent): void {
     this.regions.set(stackName, stackId.split(':')[3] ?? '');
-    if (!isEmulated(type) || !reason.startsWith(STAND_IN_PREFIX)) return;
+    if (!isEmulated(type)) return;
     const resource = `${logicalId} (${type})`;
+    if (reason.includes(ALREADY_EXISTS)) this.conflict ??= `${resource} ${ALREADY_EXISTS}`;
+    if (!reason.startsWith(STAND_IN_PREFIX)) return;
     this.standIns.add(resource);
     const why = reason.slice(STAND_IN_PREFIX.length);
     // A rejected resource becomes a stand-in with the same name, so the handler would work on the existing one.

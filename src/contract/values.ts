@@ -36,3 +36,6 @@ export function describeType(value: unknown): string {
   if (Array.isArray(value)) return 'a list';
   return isPlain(value) ? 'object' : value.constructor.name;
 }
+
+/** How deeply a property may be nested. aws-cdk-lib cannot resolve a deeper value. */
+export const MAX_DEPTH = 200;

@@ -6,7 +6,7 @@
 import { IConstruct } from 'constructs';
 import { spellName } from './checks';
 import { addWarning } from './warnings';
-import { isPlain } from '../contract/values';
+import { isPlain, MAX_DEPTH } from '../contract/values';
 
 const LOST_TOKENS = [
   {
@@ -55,10 +55,10 @@ interface FoundString {
   readonly text: string;
 }
 
-/** @param ancestors ends a cycle, which the check of properties rejects later */
+/** @param ancestors ends a cycle or deep nesting, which the check of properties rejects later */
 function listStrings(path: string, value: unknown, ancestors: readonly unknown[] = []): FoundString[] {
   if (typeof value === 'string') return [{ path, text: value }];
-  if (ancestors.includes(value)) return [];
+  if (ancestors.includes(value) || ancestors.length > MAX_DEPTH) return [];
 
   const inside = [...ancestors, value];
   if (Array.isArray(value)) return value.flatMap((element, index) => listStrings(`${path}[${index}]`, element, inside));

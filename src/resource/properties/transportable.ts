@@ -1,7 +1,7 @@
 /** Finds values that CloudFormation cannot transport, and suggests what to pass instead. */
 import { Duration, Size, Token } from 'aws-cdk-lib';
 import { Construct, IConstruct } from 'constructs';
-import { isPlain, describeType } from '../../contract/values';
+import { isPlain, describeType, MAX_DEPTH } from '../../contract/values';
 import { isPythonApp, spellNames } from '../../private/checks';
 import { isIntrinsic, isSecret, SECRET_MESSAGE } from '../../private/secrets';
 
@@ -35,6 +35,9 @@ export function validateValue(value: unknown, location: ValueLocation): string[]
   if (!Array.isArray(value) && !isPlain(value)) return isScalar(value) ? [] : [describeUnsupported(path, value)];
   if (ancestors.includes(value)) {
     return [formatRejection(path, 'an object that contains itself', 'Pass a copy without the cycle.')];
+  }
+  if (ancestors.length === MAX_DEPTH) {
+    return [`${path.slice(0, 60)}… is nested more than ${MAX_DEPTH} levels deep. Pass it as a string of JSON.`];
   }
 
   const inside = { ...location, ancestors: [...ancestors, value] };

@@ -601,7 +601,11 @@ describe('outputs', () => {
     const strings = { port: user.getAttString('port'), tls: user.getAttString('endpoint.tls') };
     const typed = { port: user.getAttNumber('port'), tls: user.getAttBoolean('endpoint.tls') };
     const properties = { strings, typed, untyped: user.getAtt('port'), name: `port-${strings.port}` };
-    new TypedCustomResource(stack, 'Reader', { provider: aProvider(stack), resourceType: 'Custom::Reader', properties });
+    new TypedCustomResource(stack, 'Reader', {
+      provider: aProvider(stack),
+      resourceType: 'Custom::Reader',
+      properties,
+    });
 
     const { Properties } = Template.fromStack(stack).toJSON().Resources.Reader;
 

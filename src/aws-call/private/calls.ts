@@ -2,7 +2,7 @@
 import { Token } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { checkWithInstalledSdk } from './installed-sdk';
-import { isPlain, toMembers } from '../../contract/values';
+import { isPlain, toMembers, MAX_DEPTH } from '../../contract/values';
 import { misuse, spellName } from '../../private/checks';
 import { warnOfJsonBytes } from '../../private/json-bytes';
 import { warnOfLostTokens } from '../../private/lost-tokens';
@@ -98,9 +98,9 @@ function isPattern(pattern = ''): boolean {
   }
 }
 
-/** Applies `change` to every value, from the inside out. A cycle stays, for the check of properties. */
+/** Applies `change` to every value, from the inside out. A cycle or deep nesting stays, for the check of properties. */
 function mapDeeply(value: unknown, change: (value: unknown) => unknown, around: unknown[] = []): unknown {
-  if (Token.isUnresolved(value) || around.includes(value)) return value;
+  if (Token.isUnresolved(value) || around.includes(value) || around.length > MAX_DEPTH) return value;
   const inner = (member: unknown): unknown => mapDeeply(member, change, [...around, value]);
   if (Array.isArray(value)) return value.map(inner);
   if (!isPlain(value)) return change(value);

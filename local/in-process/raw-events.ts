@@ -4,7 +4,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/crpg-ref-requests.html
  */
 import { randomUUID } from 'node:crypto';
-import { isPlain } from '../../src/contract/values';
+import { isPlain, MAX_DEPTH } from '../../src/contract/values';
 import { encodePropertyTypes } from '../../src/wire/property-types';
 import { CreateRequest, DeleteRequest, UpdateRequest } from '../cloudformation/protocol/request';
 import { stringifyObject } from '../cloudformation/template/stringify';
@@ -94,20 +94,26 @@ export type SentProperties = ValueObject & { readonly ServiceToken: string };
  * @throws if a value cannot appear in a template, such as a function, a class instance or NaN
  */
 export function toSentProperties(properties: object, serviceToken: string): SentProperties {
+  const plain = toPlain(properties, 'properties');
   const types = encodePropertyTypes(properties);
   return {
-    ...stringifyObject(toValueObject(toPlain(properties, 'properties'), '/properties')),
+    ...stringifyObject(toValueObject(plain, '/properties')),
     ...(types === undefined ? {} : { PropertyTypes: types }),
     ServiceToken: serviceToken,
   };
 }
 
-function toPlain(value: unknown, path: string): unknown {
+function toPlain(value: unknown, path: string, ancestors: readonly unknown[] = []): unknown {
+  if (ancestors.includes(value)) throw new Error(`${path} contains itself. Pass a copy without the cycle.`);
+  if (ancestors.length > MAX_DEPTH) {
+    throw new Error(`${path.slice(0, 60)}… is nested more than ${MAX_DEPTH} levels deep. Pass it as a string of JSON.`);
+  }
   if (typeof value === 'number' && !Number.isFinite(value)) {
     throw new Error(`${path} is ${value}, which a template cannot contain. Use a finite number.`);
   }
 
-  if (Array.isArray(value)) return value.map((member: unknown, index) => toPlain(member, `${path}[${index}]`));
+  const inside = [...ancestors, value];
+  if (Array.isArray(value)) return value.map((member: unknown, index) => toPlain(member, `${path}[${index}]`, inside));
   if (value === null) return 'null';
   if (typeof value !== 'object') return value;
 
@@ -118,6 +124,6 @@ function toPlain(value: unknown, path: string): unknown {
   return Object.fromEntries(
     Object.entries(value)
       .filter(([, member]) => member !== undefined)
-      .map(([key, member]) => [key, toPlain(member, `${path}.${key}`)]),
+      .map(([key, member]) => [key, toPlain(member, `${path}.${key}`, inside)]),
   );
 }

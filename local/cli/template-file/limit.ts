@@ -1,12 +1,10 @@
 /** Rejects a template that is too large: roughly before it is parsed, and then exactly, without expanding its aliases. */
 import { isAlias, isCollection, isNode, isPair, isScalar } from 'yaml';
 import { ParsedFile, rejectNode } from './parse';
-
-/** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cloudformation-limits.html */
-const MAX_TEMPLATE_BYTES = 1_048_576;
+import { MAX_TEMPLATE_BYTES } from '../../cloudformation/template/limits';
 
 /** Leaves room for quotes, brackets and comments, which `limitSize` does not count. */
-const MAX_SOURCE_BYTES = 3 * MAX_TEMPLATE_BYTES;
+const MAX_SOURCE_BYTES = 3 * 1024 * 1024;
 
 /** Parsing takes over a hundred times the file's size in memory, so a file far beyond the limit is not parsed. */
 export function limitSourceSize(source: string): void {

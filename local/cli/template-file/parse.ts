@@ -1,5 +1,6 @@
 /** Parses YAML or JSON to nodes whose scalars are all strings, and rejects a file whose syntax is invalid. */
 import { Document, LineCounter, Node, parseDocument, visit, YAMLError } from 'yaml';
+import { TOO_DEEP } from '../../cloudformation/template/limits';
 
 const FIXES: Readonly<Record<string, string>> = {
   MULTIPLE_DOCS: 'A template is one YAML document. Remove this --- and what follows it.',
@@ -26,6 +27,8 @@ export function parseYaml(source: string): ParsedFile {
   if (error === undefined) return { source, root: document.contents, lineCounter };
 
   const { code, message } = error;
+  if (code === 'RESOURCE_EXHAUSTION') throw new Error(TOO_DEEP);
+
   const { line } = lineCounter.linePos(locateError(document, error));
   const text = source.slice(lineCounter.lineStarts[line - 1], lineCounter.lineStarts[line]);
   const problem =

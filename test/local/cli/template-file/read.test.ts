@@ -167,7 +167,7 @@ test.each<[string, (text: string) => string]>([
   ['keys', (text) => `[&a { ${text}: a }${', *a'.repeat(99)}]`],
   ['a template without aliases', (text) => text.repeat(100)],
 ])('the limit of 1 MB counts the bytes of %s', (_, repeat) => {
-  expect(readValue(repeat('e'.repeat(10_000)))).toBeDefined();
+  expect(readValue(repeat('e'.repeat(9_900)))).toBeDefined();
   expect(() => readValue(repeat('é'.repeat(10_000)))).toThrow(/^Line 2: The template exceeds/);
 });
 
@@ -184,4 +184,16 @@ test('a file with over 3 MB besides white space is rejected before its syntax er
 test('comments count only towards the 3 MB, and white space never counts', () => {
   expect(() => readValue(`a # ${'e'.repeat(3_200_000)}`)).toThrow('Remove resources, comments or large values.');
   expect(readValue(`a${' '.repeat(1_000_000)}# ${'e'.repeat(3_100_000)}`)).toBe('a');
+});
+
+test.each([600, 100_000])('a value with %i levels is rejected', (levels) => {
+  expect(() => readValue('['.repeat(levels) + ']'.repeat(levels))).toThrow('nested more than 500 levels deep');
+});
+
+test('a file may have 500 resources', () => {
+  const read = (length: number) =>
+    readTemplateFile(Buffer.from(`Resources:${Array.from({ length }, (_, n) => `\n  R${n}: { Type: A }`).join('')}`));
+
+  expect(read(500).lines.has('/Resources/R499')).toBe(true);
+  expect(() => read(501)).toThrow('Number of resources, 501, is greater than maximum allowed, 500');
 });

@@ -17,11 +17,19 @@ export async function findOutputHint(
   cloudFormation: LocalCloudFormation,
   behindProvider: ReadonlySet<string>,
 ): Promise<string | undefined> {
-  const [, output, stackName, logicalId = ''] = MISSING_ATTRIBUTE.exec(reason) ?? [];
+  const [, output, stackName = '', logicalId = ''] = MISSING_ATTRIBUTE.exec(reason) ?? [];
   if (output === undefined) return undefined;
 
   // A resource that was rolled back has left its stack, and one that has not changed has no events.
   const event = events.find((candidate) => candidate.stackName === stackName && candidate.logicalId === logicalId);
+  const erased = event ? [] : await cloudFormation.listErasedOutputs(stackName, logicalId);
+  if (erased.includes(output)) {
+    return (
+      `An earlier rollback erased the output ${output} of ${logicalId}, as happens if its thing is missing. ` +
+      'Restore the thing, or let the handler create it again. Then change a property, so that an Update returns the output.'
+    );
+  }
+
   const { type = '' } = event ?? (await cloudFormation.stack(stackName)).resources[logicalId] ?? {};
   if (READY_MADE_TYPES.includes(type)) return undefined;
 

@@ -77,7 +77,7 @@ export interface UpdateResult {
   readonly reason?: string;
 }
 
-type Thing = Pick<ResourceState, 'physicalId' | 'createFailed' | 'attempted'> &
+type Thing = Pick<ResourceState, 'physicalId' | 'createFailed' | 'attempted' | 'erased'> &
   Partial<Pick<Success, 'attributes' | 'noEcho' | 'standIn' | 'note'>>;
 
 /** The prefix of a resource's statuses. It is `UPDATE_ROLLBACK` if the resource is rolled back without its stack. */
@@ -188,7 +188,7 @@ export class StackOperation {
       return outcome.reason;
     }
 
-    this.completeUpdate(original, outcome, kind);
+    this.completeUpdate(original, { ...outcome, erased: listErased(original, outcome) }, kind);
     return undefined;
   }
 
@@ -245,8 +245,8 @@ export class StackOperation {
 
   /** Records the thing under the resource's logical ID. The resource's properties must be evaluated. */
   private hold(resource: PlannedResource, thing: Thing): void {
-    const { physicalId, attributes = {}, noEcho = false, createFailed, attempted } = thing;
-    const held = { ...resource, physicalId, attributes, noEcho, createFailed, attempted };
+    const { physicalId, attributes = {}, noEcho = false, createFailed, attempted, erased } = thing;
+    const held = { ...resource, physicalId, attributes, noEcho, createFailed, attempted, erased };
     this.stack.resources.set(resource.logicalId, held);
   }
 
@@ -296,6 +296,12 @@ export class StackOperation {
     this.events.push(full);
     this.settings.onEvent?.(full);
   }
+}
+
+function listErased(original: ResourceState, { attributes }: Success): readonly string[] | undefined {
+  const names = [...Object.keys(original.attributes), ...(original.erased ?? [])];
+  const erased = names.filter((name) => !Object.hasOwn(attributes, name));
+  return isCustomResource(original.type) && erased.length > 0 ? erased : undefined;
 }
 
 function describeDifferences({ standIn, note }: Pick<Success, 'standIn' | 'note'>): string | undefined {

@@ -11,6 +11,8 @@ export interface ResourceState extends PlannedResource {
   readonly attributes: ValueObject;
   /** Whether the provider asked to mask the attributes wherever the resource is shown. */
   readonly noEcho: boolean;
+  /** The attributes that it had, and that the response to a rollback lacked. */
+  readonly erased?: readonly string[];
   /** Its Create failed, so a retry creates it again. */
   readonly createFailed?: true;
   /** Properties of an Update that failed and was not rolled back. */

@@ -190,6 +190,10 @@ describe('a job that an earlier version has accepted', () => {
 
     const { status: actual, reason = '' } = await resource.delete();
 
-    expect([actual, reason.includes('--retain-resources'), world.states]).toEqual([status, status === 'FAILED', ['ended']]);
+    expect([actual, reason.includes('--retain-resources'), world.states]).toEqual([
+      status,
+      status === 'FAILED',
+      ['ended'],
+    ]);
   });
 });

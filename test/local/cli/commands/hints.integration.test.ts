@@ -1,11 +1,18 @@
 /** The hints that the CLI prints when a deployment may not do what the user expects. */
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, CfnOutput, CfnResource, CustomResource, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { PhysicalResourceId, Provider } from 'aws-cdk-lib/custom-resources';
-import { AwsCall, ProviderHandler, ProviderTransport, ResourceProvider, TypedCustomResource } from '../../../../src';
+import {
+  AwsCall,
+  OutputType,
+  ProviderHandler,
+  ProviderTransport,
+  ResourceProvider,
+  TypedCustomResource,
+} from '../../../../src';
 import { acknowledge } from '../../../support/acknowledge';
 import { SimulatedAws } from '../../../support/fakes/simulated-aws';
 import { anApp } from '../support/app';
@@ -237,3 +244,38 @@ test.each([
 
   expect(stdout.includes('--stand-in Thing')).toBe(isOffered);
 });
+
+test('after a rollback has erased the outputs of a missing thing, the hint names that cause and its remedy', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'state-'));
+  const [thing, entry] = [join(folder, 'thing'), join(folder, 'handler.ts')];
+  writeFileSync(
+    entry,
+    `import { existsSync } from 'node:fs';
+    import { defineHandler } from ${JSON.stringify(join(__dirname, '../../../../lambda/runtime'))};
+    const found = { outputs: { host: 'db' } };
+    const exists = () => existsSync(${JSON.stringify(thing)});
+    export const handler = defineHandler({
+      create: async () => ({ physicalResourceId: 'db-1', ...found }),
+      read: async () => (exists() ? found : undefined),
+      update: async () => { if (exists()) return found; throw new Error('Not found.'); },
+      delete: async () => {},
+    });`,
+  );
+  const deploy = async (size: number, label = 'a') => {
+    const app = new App({ outdir: mkdtempSync(join(tmpdir(), 'app-')) });
+    const stack = new Stack(app, 'Shop');
+    const provider = new ResourceProvider(stack, 'Provider', { handler: ProviderHandler.fromEntry(entry) });
+    const props = { provider, resourceType: 'Custom::Db', properties: { size }, outputs: { host: OutputType.STRING } };
+    new CfnOutput(stack, 'Host', { value: label + new TypedCustomResource(stack, 'Db', props).getAttString('host') });
+    return (await runCli(['deploy', app.synth().directory, '--state', join(folder, 'stacks.json')])).stdout;
+  };
+  await deploy(1);
+  expect(await deploy(2)).toContain('Shop: UPDATE_ROLLBACK_COMPLETE');
+
+  for (const label of ['b', 'c']) {
+    expect(await deploy(1, label)).toContain('hint: An earlier rollback erased the output host of Db, as happens if');
+  }
+
+  writeFileSync(thing, '');
+  expect(await deploy(2)).toContain('Shop: UPDATE_COMPLETE\n');
+}, 120_000);

@@ -191,9 +191,9 @@ test.each([600, 100_000])('a value with %i levels is rejected', (levels) => {
 });
 
 test('a file may have 500 resources', () => {
-  const read = (length: number) =>
+  const readResources = (length: number) =>
     readTemplateFile(Buffer.from(`Resources:${Array.from({ length }, (_, n) => `\n  R${n}: { Type: A }`).join('')}`));
 
-  expect(read(500).lines.has('/Resources/R499')).toBe(true);
-  expect(() => read(501)).toThrow('Number of resources, 501, is greater than maximum allowed, 500');
+  expect(readResources(500).lines.has('/Resources/R499')).toBe(true);
+  expect(() => readResources(501)).toThrow('Number of resources, 501, is greater than maximum allowed, 500');
 });

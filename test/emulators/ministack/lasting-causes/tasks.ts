@@ -38,7 +38,11 @@ export const TASK_CAUSES: readonly Cause[] = [
     ...aTask(RETURN_500, {}, { expect: [{ path: 'statusCode', values: ['200'] }] }),
     reason: 'statusCode',
   },
-  { name: 'task: missing output', ...aTask(RETURN_500, { outputs: { id: OutputType.STRING } }), reason: 'has no "id"' },
+  {
+    name: 'task: missing output',
+    ...aTask('return {}', { outputs: { id: OutputType.STRING } }),
+    reason: 'has no "id"',
+  },
   {
     name: 'task: throws, runOnRollback',
     ...aTask(THROW, { runOnRollback: true }),

@@ -16,8 +16,8 @@ const POLL_MS = 25;
 const MAX_NAME_LENGTH = 128;
 const HASH_LENGTH = 8;
 
-/** The random part of a nested stack's name. */
-const SUFFIX = /-[A-Z\d]{12}(?=-)/g;
+/** The random part of a nested stack's name. Twelve digits are an account ID. */
+const SUFFIX = /-(?!\d{12})[A-Z\d]{12}(?=-)/g;
 
 /** The hash, and any part of a suffix before it. */
 const SHORTENED_END = /(?:-[A-Z\d]{0,12})?-[a-f\d]+$/;

@@ -6,7 +6,6 @@ import { Example } from './model/subject';
 import { AFTER_REJECTION } from './play/clean-up';
 import { formatResult } from './report/report';
 import { findRequireProblem, findSkipProblem, runCheck } from './run-check';
-import { describeAwsRisk } from './subjects/aws-credentials';
 import { InProcessSubject } from './subjects/in-process-subject';
 import { describeType } from '../../lambda/shared/values';
 import { LambdaFunction } from '../in-process/call-handler';
@@ -17,7 +16,10 @@ import { DEFAULT_RESOURCE_TYPE } from '../in-process/resource-type';
 
 /** Options for `checkHandler`. */
 export interface CheckHandlerOptions<P extends object = object>
-  extends Pick<LocalResourceOptions, 'resourceType' | 'logicalResourceId' | 'context' | 'onLog'> {
+  extends Pick<
+    LocalResourceOptions,
+    'resourceType' | 'logicalResourceId' | 'context' | 'onLog' | 'allowAwsCredentials'
+  > {
   /**
    * Valid sets of properties. The check creates each one, and updates from each to the next.
    *
@@ -85,14 +87,6 @@ export interface CheckHandlerOptions<P extends object = object>
    * @default console.info
    */
   readonly onReport?: (report: string) => void;
-
-  /**
-   * Whether to start without a warning if the shell has AWS credentials and no `AWS_ENDPOINT_URL`. Set it if the handler
-   * does not call AWS, or if the account is meant for tests.
-   *
-   * @default false
-   */
-  readonly allowAwsCredentials?: boolean;
 }
 
 const DEFAULT_TIMEOUT_SECONDS = 30;
@@ -118,7 +112,7 @@ const OPTION_NAMES: readonly string[] = [
  * @param handler the function that Lambda calls. For aws-cdk-lib's `Provider`, pass `{ onEvent, isComplete }`
  * @throws if the check found a bug, or could not check the handler. The error lists each broken rule or missing thing
  * with its requests and the fix, and what the check may have left. Its `result` holds the same as data, with the
- * `verdict`, unless an existing thing or a failing `observe` has stopped the check before it saw a bug
+ * `verdict`, unless a call to AWS has stopped the check, or an existing thing or a failing `observe` did before it saw a bug
  */
 export async function checkHandler<P extends object>(
   handler: LambdaFunction | ProviderHandlers,
@@ -132,12 +126,26 @@ export async function checkHandler<P extends object>(
   const [first, ...others] = Array.isArray(examples) ? examples.map(parseExample) : [];
   if (first === undefined) reject('examples must be a list with at least one set of properties.');
 
-  const subject = new InProcessSubject(invoked, { ...settings, resourceType, timeout });
-  const risk = options.allowAwsCredentials === true ? undefined : describeAwsRisk(process.env);
-  if (risk !== undefined) console.warn(`checkHandler: ${risk}`);
+  const awsCall = new AbortController();
+  const { signal } = awsCall;
+  const subject = new InProcessSubject(invoked, { ...settings, resourceType, timeout }, (error) =>
+    awsCall.abort(error),
+  );
 
-  const announce = async (notice: string): Promise<void> => console.warn(`checkHandler: ${notice}`);
-  const result = await runCheck({ subject, examples: [first, ...others], observe, skip, required, ignore, announce });
+  const announce = async (notice: string): Promise<void> => {
+    signal.throwIfAborted();
+    console.warn(`checkHandler: ${notice}`);
+  };
+  const result = await runCheck({
+    subject,
+    examples: [first, ...others],
+    observe,
+    skip,
+    required,
+    ignore,
+    announce,
+    signal,
+  });
 
   const report = formatResult(result, (rule) => subject.formatSkip(rule));
   if (result.verdict !== 'no-bug') throw Object.defineProperty(new Error(report), 'result', { value: result });
@@ -162,7 +170,6 @@ function validate<P extends object>(options: CheckHandlerOptions<P>): CheckHandl
 
   const { observe, skip = {}, require: required = [], ignore = [] } = given;
   if (observe !== undefined && typeof observe !== 'function') reject('observe must be a function.');
-  if (typeof (given.allowAwsCredentials ?? false) !== 'boolean') reject('allowAwsCredentials must be true or false.');
   if (!Array.isArray(ignore)) reject('ignore must be a list of names.');
 
   if (!isRecord(skip)) reject("skip must map rules to reasons, as in { delete: 'the thing is a setting' }.");

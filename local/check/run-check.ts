@@ -13,6 +13,7 @@ import { Survey, takeSurvey, thingsStay } from './play/survey';
 import { Findings } from './report/findings';
 import { checkFailedUpdate, checkMissingThing, checkRollback, checkUpdate } from './rules/changes';
 import { checkLateDelete, checkOwnership } from './rules/owners';
+import { checkRealFailure } from './rules/real-failure';
 import * as repeats from './rules/repeats';
 import { warnOfStuckRollback } from './rules/stuck-rollback';
 
@@ -35,7 +36,7 @@ const SCENARIOS: readonly (readonly [RuleName, ListRuns])[] = [
   ['repeated-delete', once(repeats.checkRepeatedDelete)],
   ['update', checkUpdate],
   ['rollback', checkRollback],
-  ['failed-update', checkFailedUpdate],
+  ['failed-update', followWith(checkFailedUpdate, checkRealFailure)],
   ['missing-thing', checkMissingThing],
   ['repeated-create', once(repeats.checkRepeatedCreate)],
   ['cancelled-create', once(repeats.checkCancelledCreate)],
@@ -47,6 +48,13 @@ const SCENARIOS: readonly (readonly [RuleName, ListRuns])[] = [
 
 function once(play: (survey: Survey) => Promise<void>): ListRuns {
   return (survey) => [{ play: async () => play(survey) }];
+}
+
+function followWith(listRuns: ListRuns, play: (survey: Survey) => Promise<void>): ListRuns {
+  return (survey) => {
+    const runs = listRuns(survey);
+    return runs instanceof Inconclusive ? runs : [...runs, { play: async () => play(survey) }];
+  };
 }
 
 /** @returns the problem with an opt-out, or undefined if it is valid */
@@ -77,6 +85,7 @@ export async function runCheck(check: Check): Promise<CheckResult> {
 
   try {
     const survey = await checkRules(check, findings);
+    check.signal?.throwIfAborted();
     excuseSecondOwner(check, findings);
 
     // The Deletes of a service that has stopped could not restore anything.

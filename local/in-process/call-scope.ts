@@ -61,7 +61,9 @@ function canTrackContexts(): boolean {
   try {
     return scopes.run({ onOutput: () => undefined, onExit: () => undefined }, () => true);
   } catch {
-    process.emitWarning("AsyncLocalStorage does not work here, so a handler's logs and process.exit are not captured.");
+    process.emitWarning(
+      "AsyncLocalStorage does not work here, so a handler's logs and process.exit are not captured, and it can call AWS.",
+    );
     return false;
   }
 }
@@ -71,11 +73,12 @@ function guardExit(): void {
   if (ours.has(process.exit)) return;
 
   const exit = process.exit.bind(process);
-  process.exit = (code) => {
+  process.exit = (...given) => {
     const scope = scopes.getStore();
-    if (scope === undefined) return exit(code);
+    // Unlike `exit()`, `exit(undefined)` resets `process.exitCode`.
+    if (scope === undefined) return exit(...given);
 
-    const status = Number(code ?? process.exitCode ?? 0);
+    const status = Number(given[0] ?? process.exitCode ?? 0);
     scope.onExit(status);
     throw new ExitCalled(`the process would have ended with exit status ${status}`);
   };

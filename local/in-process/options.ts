@@ -106,6 +106,13 @@ export interface LocalResourceOptions extends Partial<Variants> {
    * @default - the lines are not printed, but each result has them in `logs`
    */
   readonly onLog?: (entry: LocalLogEntry) => void;
+
+  /**
+   * Whether the handler may call AWS, with the shell's credentials. Set it only for an account that is meant for tests.
+   *
+   * @default false - a connection to AWS's APIs fails, and so does the test, even if the handler catches the error
+   */
+  readonly allowAwsCredentials?: boolean;
 }
 
 export const DEFAULT_TIMEOUT_SECONDS = 4;
@@ -116,10 +123,12 @@ const LOGICAL_ID = /^[A-Za-z0-9]{1,255}$/;
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_CreateStack.html */
 const STACK_NAME = /^[A-Za-z][A-Za-z0-9-]{0,127}$/;
 
-/** @throws if AWS would reject an option */
+/** @throws if an option is invalid */
 export function checkOptions(options: LocalResourceOptions, caller = 'LocalResource'): void {
   const check = checkFor(caller);
-  const { resourceType, logicalResourceId, stackName, timeout, serviceTimeout } = options;
+  const { resourceType, logicalResourceId, stackName, timeout, serviceTimeout, allowAwsCredentials } = options;
+
+  check({ allowAwsCredentials }, 'true or false', (value) => typeof value === 'boolean');
 
   const types = 'Custom::Name or AWS::CloudFormation::CustomResource, with at most 60 characters';
   check({ resourceType }, types, (type) => RESOURCE_TYPE.test(type));

@@ -41,6 +41,7 @@ export class InProcessSubject implements Subject {
   constructor(
     private readonly handler: LambdaFunction,
     options: LocalResourceOptions & { readonly resourceType: string },
+    onAwsCall?: (error: Error) => void,
   ) {
     // Under the name that `LocalResource` uses, an ownership mark would let the handler adopt another test's thing.
     const { resourceType, stackName = 'CheckStack', logicalResourceId = 'Resource' } = options;
@@ -52,11 +53,12 @@ export class InProcessSubject implements Subject {
     };
 
     this.target = handler;
-    this.function = new InProcessFunction((event, context, callback) => {
+    const callTarget: LambdaFunction = (event, context, callback) => {
       const { Attempt } = toRecord(toRecord(event).Poll);
       const call = (): unknown => this.target(event, context, callback);
       return typeof Attempt === 'number' ? delay((Attempt - 1) * POLL_STEP_MS).then(call) : call();
-    }, options);
+    };
+    this.function = new InProcessFunction(callTarget, options, onAwsCall);
 
     const inspection = isInspectable(handler) ? handler[INSPECT] : undefined;
     const definition = inspection?.lookUp(resourceType);

@@ -34,7 +34,6 @@ beforeEach(() => things.clear());
 /** Rejects if the handler breaks a rule, or changes a secret. Returns the rules that did not apply. */
 async function check(handler: LambdaFunction, options: CheckHandlerOptions): Promise<string[]> {
   const { skipped, warnings } = await checkHandler(handler, {
-    allowAwsCredentials: true,
     onReport: () => {},
     ...options,
   });
@@ -140,7 +139,6 @@ describe('broker-user.handler.ts', () => {
     const result = await checkHandler(load(code), {
       examples,
       observe: find,
-      allowAwsCredentials: true,
       onReport: () => {},
     });
 

@@ -148,7 +148,7 @@ test("a handler whose IDs include a parent passes the check with the page's guar
   const unguarded = withParent.replaceAll('/monitors/${id}', '/${id}');
   const guarded = unguarded.replace('const found', `${guard} const found`);
   const examples = [SHOP, { ...SHOP, seconds: 5 }, { ...SHOP, region: 'us' }];
-  const options = { examples, allowAwsCredentials: true, onReport: () => {} };
+  const options = { examples, onReport: () => {} };
 
   await expect(checkHandler(load(unguarded), options)).rejects.toThrow('The thing "eu" of examples[0] already exists');
   await expect(checkHandler(load(guarded), options)).resolves.toMatchObject({ verdict: 'no-bug' });
@@ -188,7 +188,6 @@ test.each([
   const check = checkHandler(load(code), {
     examples: [SHOP, { ...SHOP, seconds: 5 }, { ...SHOP, region: 'us' }],
     observe: (id) => api.monitors.get(Number(id)),
-    allowAwsCredentials: true,
   });
 
   await expect(check).rejects.toHaveProperty(

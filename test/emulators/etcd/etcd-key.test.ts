@@ -62,7 +62,7 @@ test('it passes the check without an opt-out, and leaves nothing', async () => {
   const observe = async (key: string) => Object.entries(await etcd.dump()).find(([one]) => one === key);
   const onReport = jest.fn();
 
-  const { passed } = await checkHandler(handler, { examples, observe, onReport, allowAwsCredentials: true });
+  const { passed } = await checkHandler(handler, { examples, observe, onReport });
 
   expect(passed).toEqual(expect.arrayContaining(['update', 'rollback', 'missing-thing', 'ownership']));
   expect(onReport).not.toHaveBeenCalled();

@@ -121,7 +121,7 @@ async function aStack(): Promise<InProcessStack> {
 test('the handler passes every rule of the check, and leaves no key', async () => {
   const examples = [1, 2].map((generation) => ({ user, generation }));
 
-  const { skipped } = await checkHandler(loadHandler(), { examples, allowAwsCredentials: true, onReport: () => {} });
+  const { skipped } = await checkHandler(loadHandler(), { examples, onReport: () => {} });
 
   expect(skipped).toEqual([]);
   expect(await listKeys()).toEqual({ active: [], stored: [] });

@@ -2,9 +2,6 @@
  * The check changes and deletes only what it has created. test/emulators/ministack/check.e2e.ts covers an emulator's
  * resources.
  */
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { Broker, createQueueHandler, QUEUE_BUGS, QUEUES } from './support/broker';
 import {
@@ -21,7 +18,6 @@ import { defineHandler } from '../../../lambda/runtime';
 import { toRecord } from '../../../lambda/shared/values';
 import { checkHandler, type LambdaFunction, LocalResource, succeeded } from '../../../local';
 import { RULE_NAMES } from '../../../local/check/model/rule-book';
-import { describeAwsRisk } from '../../../local/check/subjects/aws-credentials';
 import { RUNS, SEED } from '../../support/fuzz';
 import { Exceptions, Tally } from '../../support/tally';
 
@@ -289,7 +285,7 @@ describe('before its first request, the check says what it will create and delet
       if (RequestType === 'Delete') schemas.clear();
       else schemas.set('orders', {});
     });
-    const common = { examples: ORDERS, skip: skipAllBut(), onReport: () => undefined, allowAwsCredentials: true };
+    const common = { examples: ORDERS, skip: skipAllBut(), onReport: () => undefined };
     await checkHandler(handler, { ...common, observe: () => schemas.get('orders'), ...options }).catch(String);
     warn.mockRestore();
     return order;
@@ -335,39 +331,5 @@ describe('a setting', () => {
     await expect(check(defineHandler({ create: apply, update: apply, delete: reset }), options)).rejects.toThrow(
       'already exists',
     );
-  });
-});
-
-describe('AWS credentials', () => {
-  const HOME = mkdtempSync(join(tmpdir(), 'home-'));
-  const config = join(HOME, 'config');
-  beforeAll(() => writeFileSync(config, ''));
-
-  test.each<[NodeJS.ProcessEnv, boolean]>([
-    [{}, false],
-    [{ AWS_PROFILE: 'production' }, true],
-    [{ AWS_ACCESS_KEY_ID: 'test', AWS_ENDPOINT_URL: '' }, true],
-    [{ AWS_CONFIG_FILE: config }, true],
-    [{ AWS_PROFILE: 'production', AWS_ENDPOINT_URL: 'http://127.0.0.1:1' }, false],
-    [{ AWS_PROFILE: 'production', AWS_ENDPOINT_URL_S3: 'http://127.0.0.1:1' }, false],
-    [{ AWS_PROFILE: 'a', AWS_ENDPOINT_URL: 'http://127.0.0.1:1', AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: 'true' }, true],
-  ])('are a risk without an endpoint (case %#)', (environment, isRisk) => {
-    expect(describeAwsRisk({ HOME, ...environment }) !== undefined).toBe(isRisk);
-  });
-
-  test('cause a warning before the first request, unless they are allowed', async () => {
-    const order: string[] = [];
-    const environment = jest.replaceProperty(process, 'env', { HOME, AWS_PROFILE: 'test' });
-    const warn = jest.spyOn(console, 'warn').mockImplementation((line: string) => void order.push(line));
-    const handler = defineHandler({ apply: async () => void order.push('apply') });
-    const options = { examples: ORDERS, skip: skipAllBut(), onReport: () => undefined };
-
-    await checkHandler(handler, options);
-    await checkHandler(handler, { ...options, allowAwsCredentials: true });
-    environment.restore();
-    warn.mockRestore();
-
-    expect(order[0]).toMatch(/AWS credentials \(AWS_PROFILE\) and no endpoint.*allowAwsCredentials/);
-    expect(order.slice(1).join()).not.toContain('credentials');
   });
 });

@@ -8,25 +8,14 @@
 const { Socket } = require('node:net');
 const tls = require('node:tls');
 
-const { routes, certificate } = JSON.parse(process.env.CUSTOM_RESOURCE_KIT_NETWORK);
+const { routes, certificate, awsHost } = JSON.parse(process.env.CUSTOM_RESOURCE_KIT_NETWORK);
 const { noEmulator, bypassedEmulator } = JSON.parse(process.env.CUSTOM_RESOURCE_KIT_PHRASES);
 
 /** Linux abandons a connection attempt after six retransmissions, which takes 127 seconds. */
 const CONNECT_TIMEOUT_MS = 127_000;
 
-/**
- * Matches AWS endpoints.
- *
- * @see https://docs.aws.amazon.com/general/latest/gr/rande.html
- */
-const AWS_HOST = /\.(amazonaws\.(com|com\.cn|eu)|api\.amazonwebservices\.(com\.cn|eu)|(api|on)\.aws)$/;
-
-/**
- * A function URL is a web service like any other, and not an API of AWS.
- *
- * @see https://docs.aws.amazon.com/lambda/latest/dg/urls-configuration.html
- */
-const FUNCTION_URL_HOST = /\.lambda-url\.[a-z0-9-]+\.on\.aws$/;
+/** See local/shared/aws-hosts.ts. */
+const AWS_HOST = new RegExp(awsHost);
 
 /** AWS's APIs use these ports. Others belong to servers such as a database, which the user has named on purpose. */
 const WEB_PORTS = [80, 443];
@@ -79,7 +68,7 @@ Socket.prototype.connect = function (...given) {
  */
 function isRejected(host, port) {
   const name = normalizeHost(host);
-  if (`${host}:${port}` in routes || !AWS_HOST.test(name) || FUNCTION_URL_HOST.test(name)) return false;
+  if (`${host}:${port}` in routes || !AWS_HOST.test(name)) return false;
   if (hasLocalKey()) return true;
   // The AWS SDKs ignore an empty variable, too.
   if (!process.env.AWS_ENDPOINT_URL || !WEB_PORTS.includes(Number(port))) return false;

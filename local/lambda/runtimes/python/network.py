@@ -19,12 +19,6 @@ from urllib.parse import urlsplit
 # Linux abandons a connection attempt after six retransmissions, which takes 127 seconds.
 CONNECT_TIMEOUT_SECONDS = 127
 
-# https://docs.aws.amazon.com/general/latest/gr/rande.html
-AWS_HOST = re.compile(r"\.(amazonaws\.(com|com\.cn|eu)|api\.amazonwebservices\.(com\.cn|eu)|(api|on)\.aws)$")
-
-# https://docs.aws.amazon.com/lambda/latest/dg/urls-configuration.html
-FUNCTION_URL_HOST = re.compile(r"\.lambda-url\.[a-z0-9-]+\.on\.aws$")
-
 # Ports 80 and 443. `getaddrinfo` also takes their service names.
 WEB_PORT = re.compile(r"0*(80|443)|https?|www")
 
@@ -46,7 +40,7 @@ def reject_call_to_aws(host: object, port: object) -> None:
 
 
 def is_rejected(host: str, port: str) -> bool:
-    if not AWS_HOST.search(host) or FUNCTION_URL_HOST.search(host):
+    if not re.search(network["awsHost"], host):
         return False
     if has_local_key():
         return True

@@ -40,7 +40,7 @@ describe('a handler is unchecked, and checkHandler rejects,', () => {
   ])('if every request fails with "%s", until the service has what it needs', async (reason, fix) => {
     let isReady = false;
     const handler = createHandler(() => !isReady && fail(reason));
-    const options = { examples: DAYS, skip: skipAllBut(), allowAwsCredentials: true, observe };
+    const options = { examples: DAYS, skip: skipAllBut(), observe };
 
     await expect(checkHandler(handler, options)).rejects.toMatchObject({
       message: expect.stringMatching(/^The handler could not be checked[^]*\nNOT CHECKED: /),

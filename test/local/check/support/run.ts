@@ -11,7 +11,7 @@ export async function check<P extends object>(
     report = text;
   };
   const warn = jest.spyOn(console, 'warn').mockReturnValue();
-  const result = await checkHandler(handler, { onReport, allowAwsCredentials: true, ...options })
+  const result = await checkHandler(handler, { onReport, ...options })
     .catch((error: Error & { result?: CheckResult }) => {
       if (error.result === undefined) throw error;
       report = error.message;

@@ -9,9 +9,10 @@ from __future__ import annotations
 import dataclasses
 import typing
 from collections.abc import Collection, Mapping
+from dataclasses import MISSING
 from typing import Any, NamedTuple
 
-from ._types import find_qualifier, is_model, is_named_tuple, read_hints, unwrap
+from ._types import find_qualifier, is_model, is_named_tuple, read_hints, substitute, unwrap
 
 Config = Mapping[str, Any] | None
 """The settings of the enclosing model, or None if pydantic does not parse the value, so that no alias applies."""
@@ -45,18 +46,16 @@ def list_field_names(kind: Any) -> list[str] | None:
 def list_fields(hint: Any, config: Config = None) -> list[Field]:
     kind = typing.get_origin(hint) or hint
     names = kind._fields if is_named_tuple(kind) else list_field_names(kind) or []
-    if is_model(kind):
-        infos = {name: kind.model_fields[name] for name in names}
-        return [
-            _describe(name, one.rebuild_annotation(), one.is_required(), [one], kind.model_config)
-            for name, one in infos.items()
-        ]
-
-    hints = read_hints(hint) if names else {}
-    return [_read_field(kind, name, hints.get(name, typing.ForwardRef("unresolved")), config) for name in names]
+    hints = {} if is_model(kind) or not names else read_hints(hint)
+    fields = [_read_field(kind, name, hints.get(name, typing.ForwardRef("unresolved")), config) for name in names]
+    return [one._replace(hint=substitute(one.hint, {"Self": hint})) for one in fields]
 
 
 def _read_field(kind: Any, name: str, hint: Any, config: Config) -> Field:
+    if is_model(kind):
+        info = kind.model_fields[name]
+        return _describe(name, info.rebuild_annotation(), info.is_required(), [info], kind.model_config)
+
     qualifiers = []
     while qualifier := find_qualifier(hint):
         qualifiers.append(qualifier)
@@ -80,9 +79,10 @@ def _describe(name: str, hint: Any, is_required: bool, infos: list[Any], config:
     """:param infos: the objects that may be pydantic's `Field`"""
     if discriminator := getattr(infos[0], "discriminator", None):
         hint = typing.Annotated[hint, type(infos[0])(discriminator=discriminator)]
-    if config is None:
+    if config is None or config.get("validate_by_alias") is False:
         return Field(name, hint, is_required, [(name,)])
 
+    is_required = is_required and all(one.is_required() for one in infos if hasattr(one, "default_factory"))
     generator = config.get("alias_generator")
     generate = getattr(generator, "validation_alias", None) or getattr(generator, "alias", generator) or str
     alias = next((found for one in infos if (found := getattr(one, "validation_alias", None))), None) or generate(name)
@@ -91,6 +91,11 @@ def _describe(name: str, hint: Any, is_required: bool, infos: list[Any], config:
     routes = [tuple(getattr(one, "path", [one])) for one in getattr(alias, "choices", [alias])]
     by_name = config.get("populate_by_name") or config.get("validate_by_name")
     return Field(name, hint, is_required, [*routes, (name,)] if by_name else routes)
+
+
+def find_default(field: Any) -> Any:
+    """Returns what has the `default` and the `default_factory`. In a dataclass, that may be pydantic's `Field`."""
+    return field.default if hasattr(field.default, "default_factory") else field
 
 
 def find_key(given: Mapping[str, object], name: str, names: Collection[str] = ()) -> str | None:
@@ -109,10 +114,25 @@ def match_routes(fields: list[Field], given: Mapping[str, object]) -> list[tuple
     taken = {route[0] for field in fields for route in field.routes}
 
     def match(routes: list[Route]) -> tuple[Route, str | None]:
-        candidates = [one for one in routes if one[0] in given] or routes
-        return next(((one, key) for one in candidates if (key := find_key(given, one[0], taken))), ((), None))
+        found = [(one, key) for one in routes if (key := find_key(given, one[0], taken))]
+        # pydantic takes the first route that leads to a value. Of those, the stack's own spelling wins.
+        ranks = {(one, key): (follow(given, (key, *one[1:]))[1] is MISSING, key != one[0]) for one, key in found}
+        return min(ranks, key=ranks.__getitem__) if ranks else ((), None)
 
     return [match(field.routes) for field in fields]
+
+
+def follow(value: Any, steps: Route) -> tuple[Route, Any]:
+    """Returns the route as the stack spells it, and the value at its end. Inside an `AliasPath`, spelling counts."""
+    route: list[Any] = []
+    for step in steps:
+        key = find_key(value, str(step)) if isinstance(value, dict) else step
+        is_index = isinstance(value, list) and isinstance(key, int) and -len(value) <= key < len(value)
+        if not is_index and (key is None or not isinstance(value, dict)):
+            return tuple(route), MISSING
+        route.append(key)
+        value = value[key]
+    return tuple(route), value if tuple(route) == steps else MISSING
 
 
 def match_fields(kind: Any, given: Mapping[str, object]) -> dict[str, str | None]:

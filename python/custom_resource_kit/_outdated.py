@@ -15,6 +15,7 @@ from dataclasses import MISSING
 from functools import partial
 from typing import Any
 
+from ._fields import find_default
 from ._properties import Parser, fill_record, is_valid
 from ._types import is_model, list_validators, reads_field_raw
 from ._unions import count_keys, find_discriminator, list_named_members
@@ -29,6 +30,8 @@ class OutdatedParser(Parser):
         """The paths of the invalid values inside models."""
         self.unreadable: list[str] = []
         """The paths of the values that stay a dict or a list, because their class would be a guess."""
+        self._member: Node | None = None
+        """The last chosen member of a union, whose tag has been compared with those of the others."""
 
     def _parse_model(self, node: Node) -> object:
         parsed, issues = Renamer().parse(node)
@@ -37,9 +40,8 @@ class OutdatedParser(Parser):
         if node.config is not None:
             self.rejected.append(node.path)
 
-        # A union's member has no route, and its tag has been compared with those of the others.
-        has_other_tag = node.form == "class" and node.config is not None and node.route and not list_named_members(node)
-        if node.form == "leaf" or not node.takes_value or has_other_tag:
+        has_other_tag = node.form == "class" and node.config is not None and not list_named_members(node)
+        if node.form == "leaf" or not node.takes_value or (has_other_tag and node is not self._member):
             return self._keep(node)
         if node.form == "union":
             return self._parse_member(node)
@@ -64,8 +66,8 @@ class OutdatedParser(Parser):
         return self.parse(members[0]) if len(members) == 1 else self._parse_member(node)
 
     def _parse_member(self, union: Node) -> object:
-        member = _choose_member(union)
-        return self._keep(union) if member is None else self.parse(member)
+        self._member = _choose_member(union)
+        return self._keep(union) if self._member is None else self.parse(self._member)
 
     def _parse_key(self, node: Node) -> object:
         return super()._parse_key(node) if node.config is None else self.parse(node)
@@ -75,7 +77,9 @@ class OutdatedParser(Parser):
         if error:
             return self._keep(node)
 
-        kind, members = node.origin, {one.field.name: None for one in node.children} | vars(parsed)
+        others = [one for one in node.children if one.field.name not in vars(parsed)]
+        kind, members = node.origin, {one.field.name: None for one in others if one.field.is_required} | vars(parsed)
+        members |= {one.field.name: self.parse(one) for one in others if one.value is not MISSING}
         if is_model(kind):
             # `model_construct` would look for aliases, and stop at an error of `model_post_init`.
             instance = kind.__new__(kind)
@@ -94,7 +98,9 @@ class OutdatedParser(Parser):
         """Validates a copy of the class that lacks the missing fields, and in which no field can fail."""
         from pydantic import field_validator
 
-        nodes = {one.field.name: one for one in node.children if one.value is not MISSING or not one.field.is_required}
+        available = [one for one in node.children if one.value is not MISSING or not one.field.is_required]
+        # Only a dataclass allows a leading underscore.
+        nodes = {one.field.name: one for one in available if not one.field.name.startswith("_")}
         renamers = {name: Renamer(is_read_raw=reads_field_raw(node.kind, name)) for name in nodes}
         given = {name: renamers[name].rename(one) for name, one in nodes.items() if one.value is not MISSING}
 
@@ -153,8 +159,6 @@ def _copy_default(kind: Any, name: str) -> object:
     """Returns a field with the same default, and without an alias."""
     from pydantic import Field
 
-    field = kind.model_fields[name] if is_model(kind) else kind.__dataclass_fields__[name]
-    # The default of a dataclass's field may be pydantic's `Field`.
-    declared = field.default if hasattr(field.default, "default_factory") else field
+    declared = find_default(kind.model_fields[name] if is_model(kind) else kind.__dataclass_fields__[name])
     settings = {key: getattr(declared, key, MISSING) for key in ("default", "default_factory", "validate_default")}
     return Field(validation_alias=name, **{key: one for key, one in settings.items() if one is not MISSING})

@@ -10,9 +10,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import MISSING, replace
 from typing import Any
 
-from ._fields import list_field_names, list_fields
+from ._fields import find_default, list_field_names, list_fields
 from ._types import is_model, is_named_tuple
-from ._validation import Renamer, attempt, prove_candidates
+from ._validation import Renamer, attempt, describe_errors, prove_candidates
 from ._walk import SCALARS, Node, list_types
 from ._wire import parse_scalar
 
@@ -21,7 +21,10 @@ _KINDS = {str: "a string", bool: "a boolean", int: "a whole number", float: "a n
 
 def list_unknown_types(kind: object) -> list[str]:
     """Describes the types that neither this parser nor pydantic would get. A later class may define a missing name."""
-    nodes = [one for one in list_types(Node(kind, None)) if not isinstance(one.kind, typing.ForwardRef)]
+    try:
+        nodes = [one for one in list_types(Node(kind, None)) if not isinstance(one.kind, typing.ForwardRef)]
+    except NameError:
+        return []
     return [_describe_unknown(one) for one in nodes if one.config is None and not _is_known(one)]
 
 
@@ -149,7 +152,7 @@ class Parser:
             return record
 
         # `__post_init__` has rejected the values. If some are invalid, that is only a consequence.
-        self.issues = self.issues or [f"{node.path}: {error}"]
+        self.issues = self.issues or describe_errors(error, node.path)
         return fill_record(node.origin, members)
 
     def _reject(self, expected: str, node: Node) -> object:
@@ -161,7 +164,8 @@ def fill_record(kind: Any, members: Mapping[str, object]) -> Any:
     """Returns an instance of a dataclass without running its code."""
     record = object.__new__(kind)
     for one in dataclasses.fields(kind):
-        default = one.default_factory() if callable(one.default_factory) else one.default
+        declared = find_default(one)
+        default = declared.default_factory() if callable(declared.default_factory) else declared.default
         object.__setattr__(record, one.name, members.get(one.name, None if default is MISSING else default))
     return record
 

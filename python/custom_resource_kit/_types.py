@@ -6,6 +6,7 @@ import functools
 import sys
 import types
 import typing
+from itertools import zip_longest
 from typing import Any
 
 
@@ -34,7 +35,7 @@ def find_qualifier(hint: object) -> str | None:
 def unwrap(hint: Any) -> tuple[Any, list[Any]]:
     """Returns the type behind aliases, type variables and qualifiers, and the arguments of each `Annotated`."""
     origin, arguments = typing.get_origin(hint) or hint, typing.get_args(hint)
-    if origin is typing.Annotated or find_qualifier(hint):
+    if (arguments and origin in (typing.Annotated, typing.Final)) or find_qualifier(hint):
         kind, metadata = unwrap(arguments[0])
         return kind, [*reversed(arguments[1:]), *metadata]
     if isinstance(hint, typing.TypeVar):
@@ -58,35 +59,44 @@ def read_hints(hint: Any) -> dict[str, Any]:
     except NameError:
         return {}
 
-    for base in vars(owner).get("__orig_bases__", ()) if isinstance(owner, type) else ():
-        if typing.get_args(base):
-            unbound = read_hints(typing.get_origin(base))
+    is_generic = isinstance(owner, type) and typing.Generic in owner.__mro__
+    for base in vars(owner).get("__orig_bases__", owner.__bases__) if is_generic else ():
+        if isinstance(parent := typing.get_origin(base) or base, type):
+            unbound = _evaluate_hints(parent)
             hints |= {name: one for name, one in read_hints(base).items() if hints.get(name) == unbound[name]}
 
-    given = dict(zip(getattr(owner, "__parameters__", ()), typing.get_args(hint), strict=False))
-    return {name: _substitute(one, given) for name, one in hints.items()} if given else hints
+    given: dict[Any, Any] = {}
+    for variable, argument in zip_longest(getattr(owner, "__parameters__", ()), typing.get_args(hint)):
+        # A default may name an earlier variable.
+        if given and getattr(variable, "has_default", bool)() and argument in (None, variable.__default__):
+            given[variable] = substitute(variable.__default__, given)
+        elif argument is not None:
+            given[variable] = argument
+    return {name: substitute(one, given) for name, one in hints.items()}
 
 
 @functools.lru_cache(maxsize=1024)
 def _evaluate_hints(owner: Any) -> dict[str, Any]:
     variables = {one.__name__: one for one in getattr(owner, "__type_params__", ())} or None
     if isinstance(owner, type):
-        return typing.get_type_hints(owner, localns=variables, include_extras=True)
+        return typing.get_type_hints(owner, localns=variables and {**vars(owner), **variables}, include_extras=True)
 
     alias = types.SimpleNamespace(__annotations__={"value": owner.__value__})
     scope = getattr(sys.modules.get(owner.__module__), "__dict__", {})
     return typing.get_type_hints(alias, scope, {**(variables or {}), owner.__name__: owner}, include_extras=True)
 
 
-def _substitute(hint: Any, given: dict[Any, Any]) -> Any:
-    """Subscripting the whole type would miss the variables of a generic model, as in `list[Page[T]]`."""
+def substitute(hint: Any, given: dict[Any, Any]) -> Any:
+    """Replaces type variables, and "Self". Subscripting would miss those of a generic model, as in `list[Page[T]]`."""
     if isinstance(hint, typing.TypeVar):
         return given.get(hint, hint)
+    if getattr(hint, "_name", None) == "Self":
+        return given.get("Self", hint)
 
     origin: Any = typing.Union if is_union(hint) else typing.get_origin(hint) or hint
     parts = typing.get_args(hint) or getattr(hint, "__pydantic_generic_metadata__", {}).get("parameters", ())
-    arguments = tuple(_substitute(one, given) for one in parts)
-    return origin[arguments if len(arguments) > 1 else arguments[0]] if arguments else hint
+    arguments = tuple(substitute(one, given) for one in parts)
+    return hint if arguments == parts else origin[arguments if len(arguments) > 1 else arguments[0]]
 
 
 def reads_raw(kind: Any, metadata: list[Any]) -> bool:

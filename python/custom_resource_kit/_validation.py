@@ -54,8 +54,8 @@ class _Doubt(NamedTuple):
     """pydantic would accept a value, but drop a part of it, or give it a class to which it does not belong."""
 
     issues: list[str]
-    result: object
-    is_read_raw: bool
+    result: object = MISSING
+    """The wrong value, if a validator may avoid it."""
 
 
 @dataclass(frozen=True)
@@ -79,8 +79,7 @@ class Renamer:
         return result, issues or self.list_doubts(result)
 
     def list_doubts(self, result: object) -> list[str]:
-        """A validator that reads the raw value may have repaired it, or chosen the class."""
-        doubts = [one for one in self.doubts if not one.is_read_raw or _contains(result, one.result)]
+        doubts = [one for one in self.doubts if one.result is MISSING or _contains(result, one.result)]
         return [issue for one in doubts for issue in one.issues]
 
     def rename(self, node: Node) -> Any:
@@ -106,7 +105,7 @@ class Renamer:
         for child in node.children:
             if child.value is MISSING and child.route and len(child.route) == len(child.accepted):
                 spelling = ".".join(map(str, child.accepted))
-                self.doubts.append(_Doubt([f"{child.path} must be spelled {spelling}"], None, is_read_raw=False))
+                self.doubts.append(_Doubt([f"{child.path} must be spelled {spelling}"]))
 
         # The stack's names stay if they can, because a validator may read them.
         renamed = node.value.copy()
@@ -156,7 +155,9 @@ class Renamer:
         result, issues = self._validate(replace(union, hint=union.kind), value)
         if not issues:
             own = self._validate(best, value)[1] or [f"{union.path} fits no class of its union for certain"]
-            self.doubts.append(_Doubt(own, result, self.is_read_raw))
+            # The member's own validator may have failed only for lack of the other fields.
+            has_validator = any(hasattr(one, "func") for one in best.metadata)
+            self.doubts.append(_Doubt(own, result if self.is_read_raw or has_validator else MISSING))
 
     def _validate(self, node: Node, value: object, owner: Any = None) -> tuple[Any, list[str]]:
         is_whole = is_model(node.kind) and node.hint is node.kind and owner is None

@@ -15,19 +15,22 @@ A value of another shape than its type has no children.
 
 from __future__ import annotations
 
+import dataclasses
 import enum
 import json
 import types
 import typing
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import MISSING, dataclass, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any, Literal
 
-from ._fields import Config, Field, Route, find_key, list_field_names, list_fields, match_routes
+from ._fields import Config, Field, Route, follow, list_field_names, list_fields, match_routes
 from ._types import is_model, is_named_tuple, is_root_model, is_union, unwrap
 
 SCALARS = (str, bool, int, float, types.NoneType)
+
+_NO_FIELD = Field("value", Any, is_required=True, routes=[])
 
 Form = Literal["json", "union", "wrapper", "class", "mapping", "list", "leaf"]
 
@@ -42,10 +45,12 @@ class Node:
     path: str = "properties"
     config: Config = None
     route: Route = ()
-    """Where the parent's value has this one."""
+    """Where the value of its class has this field."""
     accepted: Route = ()
-    """Where the parent's class looks for it."""
-    field: Field = Field("value", Any, True, [])  # noqa: RUF009
+    """Where the class looks for it."""
+    field: Field = _NO_FIELD
+    known_fields: dict[tuple[int, int], tuple[Any, list[Field]]] = dataclasses.field(default_factory=dict)
+    """The nodes of one value share it, so that a long list reads its class once."""
 
     def __post_init__(self) -> None:
         self.kind, self.metadata = unwrap(self.hint)
@@ -53,7 +58,9 @@ class Node:
         self.form = _classify(self)
 
         # A dataclass or a TypedDict inherits the settings of the model around it.
-        own = getattr(self.origin, "model_config" if is_model(self.origin) else "__pydantic_config__", self.config)
+        name = "model_config" if is_model(self.origin) else "__pydantic_config__"
+        owners = (self.origin, *getattr(self.origin, "__orig_bases__", ())) if self.form != "leaf" else ()
+        own = next((getattr(one, name) for one in owners if hasattr(one, name)), self.config)
         self.inner_config: Config = own if self.config is not None or is_model(self.origin) else None
 
     @cached_property
@@ -92,7 +99,7 @@ class Node:
 
 def _classify(node: Node) -> Form:
     origin = node.origin
-    if node.config is not None and any(type(one).__name__ == "Json" for one in node.metadata):
+    if node.config is not None and any(getattr(one, "__name__", type(one).__name__) == "Json" for one in node.metadata):
         return "json"
     if origin in SCALARS:
         return "leaf"
@@ -114,54 +121,46 @@ def _find_secret_content(kind: Any) -> tuple[Any, ...]:
 
 
 def list_children(node: Node) -> list[Node]:
-    value, path, config = node.value, node.path, node.inner_config
+    value, path = node.value, node.path
+    child = partial(Node, config=node.inner_config, known_fields=node.known_fields)
     if node.form == "json":
         try:
-            return [Node(node.kind, json.loads(value), path, node.config)]
+            return [child(node.kind, json.loads(value), path, config=node.config)]
         except (TypeError, ValueError):
             return []
     if node.form == "union":
-        return [Node(one, value, path, config) for one in node.arguments]
+        return [child(one, value, path) for one in node.arguments]
     if node.form == "wrapper":
         hints = _find_secret_content(node.kind) or [one.hint for one in list_fields(node.kind)]
-        return [Node(one, value, path, config) for one in hints]
+        return [child(one, value, path) for one in hints]
     if node.form == "leaf" or not node.takes_value:
         return []
     if node.form == "class":
-        return _list_field_nodes(node)
+        return _list_field_nodes(node, child)
 
     if node.form == "mapping":
         hint = node.arguments[1] if len(node.arguments) == 2 else Any
-        return [Node(hint, one, f"{path}.{key}", config, (key,), (key,)) for key, one in value.items()]
+        return [child(hint, one, f"{path}.{key}") for key, one in value.items()]
     hints = node.arguments if node.is_fixed else (node.arguments[:1] or (Any,)) * len(value)
-    return [Node(hints[n], one, f"{path}[{n}]", config, (n,), (n,)) for n, one in enumerate(value)]
+    return [child(hints[n], one, f"{path}[{n}]") for n, one in enumerate(value)]
 
 
-def _list_field_nodes(node: Node) -> list[Node]:
-    fields = list_fields(node.kind, node.inner_config)
+def _list_field_nodes(node: Node, child: partial[Node]) -> list[Node]:
+    # The entry holds the node, so that no other objects get these IDs.
+    if (ids := (id(node.kind), id(node.inner_config))) not in node.known_fields:
+        node.known_fields[ids] = node, list_fields(node.kind, node.inner_config)
+
+    fields = node.known_fields[ids][1]
     matches: list[tuple[Route, Any]] = [((n,), n) for n in range(len(fields))]
     if isinstance(node.value, dict):
         matches = match_routes(fields, node.value)
 
     children = []
     for field, (accepted, key) in zip(fields, matches, strict=True):
-        route, value = ((), MISSING) if key is None else _follow(node.value, (key, *accepted[1:]))
+        route, value = ((), MISSING) if key is None else follow(node.value, (key, *accepted[1:]))
         steps = "".join(f"[{one}]" if isinstance(one, int) else f".{one}" for one in route or [field.name])
-        children.append(Node(field.hint, value, node.path + steps, node.inner_config, route, accepted, field))
+        children.append(child(field.hint, value, node.path + steps, route=route, accepted=accepted, field=field))
     return children
-
-
-def _follow(value: Any, steps: Route) -> tuple[Route, Any]:
-    """Returns the route as the stack spells it, and the value at its end. Inside an `AliasPath`, spelling counts."""
-    route: list[Any] = []
-    for step in steps:
-        key = find_key(value, str(step)) if isinstance(value, dict) else step
-        is_index = isinstance(value, list) and isinstance(key, int) and -len(value) <= key < len(value)
-        if not is_index and (key is None or not isinstance(value, dict)):
-            return tuple(route), MISSING
-        route.append(key)
-        value = value[key]
-    return tuple(route), value if tuple(route) == steps else MISSING
 
 
 def list_types(node: Node, seen: list[Any] | None = None) -> Iterator[Node]:

@@ -8,7 +8,9 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
+from .._fields import find_default
 from .._types import is_model
+from .._validation import attempt
 from .conversion import is_instance, list_members, list_property_names
 
 
@@ -18,9 +20,7 @@ def may_differ_in_each_run(instance: Any, name: str) -> bool:
     if not _holds_uuid_or_date(value):
         return False
 
-    field = kind.model_fields[name] if is_model(kind) else kind.__dataclass_fields__[name]
-    # The default of a dataclass's field may be pydantic's `Field`.
-    declared = field.default if hasattr(field.default, "default_factory") else field
+    declared = find_default(kind.model_fields[name] if is_model(kind) else kind.__dataclass_fields__[name])
     if declared.default is None:
         return _holds_uuid_or_date(_find_filled_value(instance, name))
     if is_model(kind):
@@ -36,11 +36,8 @@ def _find_filled_value(instance: object, name: str) -> object:
     """Returns what `__post_init__` or a validator puts into a field that is not passed."""
     omitted = list_property_names(type(instance))[name]
     others = {key: member for key, member in list_members(instance).items() if key != omitted}
-    try:
-        # A copy, because the class may also change the other members.
-        return getattr(type(instance)(**copy.deepcopy(others)), name)
-    except Exception:
-        return None
+    # A copy, because the class may also change the other members.
+    return attempt(lambda: getattr(type(instance)(**copy.deepcopy(others)), name)).result
 
 
 def _holds_uuid_or_date(value: object) -> bool:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import dataclasses
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
@@ -139,12 +138,8 @@ def _find_problem(scalar: object) -> str | None:
 
 
 def _is_none_if_omitted(kind: Any, name: str) -> bool:
-    if is_model(kind):
-        return kind.model_fields[name].default is None
-    if dataclasses.is_dataclass(kind):
-        field = kind.__dataclass_fields__[name]
-        return field.default is field.default_factory or field.default is None
-    return True
+    field = (kind.model_fields if is_model(kind) else getattr(kind, "__dataclass_fields__", {})).get(name)
+    return field is None or field.default is None or field.default is field.default_factory
 
 
 class _ParserOfTokens(Parser):

@@ -31,8 +31,9 @@ def _receive_parts(node: Node) -> object:
     if node.form in ("json", "leaf") or not node.takes_value:
         return None
 
-    parts = {one.route[0]: _receive_value(one, node.kind) for one in node.passed}
-    return list(parts.values()) if isinstance(node.value, list) else parts
+    parts = [_receive_value(one, node.kind) for one in node.passed]
+    keys = [one.route[0] for one in node.passed] if node.form == "class" else node.value
+    return parts if isinstance(node.value, list) else dict(zip(keys, parts, strict=True))
 
 
 def _receive_value(node: Node, owner: Any) -> object:

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from .._fields import list_field_names
-from .._unions import list_candidates
+from .._unions import list_named_members
 from .._walk import Node, list_types
-from .tokens import contains_token, is_token
+from .tokens import is_token
 
 
 def list_plain_secrets(kind: Any, properties: dict[str, object]) -> list[str]:
@@ -54,5 +54,5 @@ def _list_members(union: Node) -> list[Node]:
     """Returns the members that may get the value. A constant such as `Literal["generate"]` is no secret."""
     if any(one.origin is typing.Literal and union.value in one.arguments for one in union.children):
         return []
-    # A tag that is a token names no member yet.
-    return union.children if contains_token(union.value) and not list_candidates(union) else list_candidates(union)
+    # A token, or a tag that a validator converts, names no member yet.
+    return [one for one in list_named_members(union) or union.children if one.takes_value]

@@ -2,7 +2,8 @@
 
 import dataclasses
 import json
-from typing import Annotated, Any, Generic, Literal, TypeVar
+import types
+from typing import Annotated, Any, Final, Generic, Literal, TypeVar
 
 import pytest
 from custom_resource_kit import Handler, NamedHandler, ReadResult
@@ -11,11 +12,22 @@ from support import CONTEXT, an_event
 
 pytest.importorskip("pydantic_core", exc_type=ImportError)
 import pydantic
-from pydantic import AliasPath, BaseModel, BeforeValidator, Field, Json, Secret, create_model
+import typing_extensions
+from pydantic import (
+    AfterValidator,
+    AliasChoices,
+    AliasPath,
+    BaseModel,
+    BeforeValidator,
+    Field,
+    Json,
+    Secret,
+    create_model,
+)
 from pydantic.alias_generators import to_camel
 from test_outdated import delete, fail_to_delete
 from test_pydantic import parse
-from typing_extensions import TypeAliasType
+from typing_extensions import Self, TypeAliasType
 
 
 def a_dataclass(class_name: str, **fields: tuple[Any, ...]) -> Any:
@@ -178,6 +190,16 @@ class Flat(BaseModel):
     rule: Rule = Field(validation_alias=AliasPath("more", "first_rule"))
 
 
+class Link(BaseModel):
+    keep_days: int = 1
+    next_link: Self | None = None
+
+
+class Chosen(BaseModel):
+    keep_days: int = Field(1, validation_alias=AliasChoices(AliasPath("more", "days"), "keep_days"))
+    more: dict[str, int]
+
+
 GIVEN = {"kind": "rule", "KeepDays": 365}
 Tagged = Annotated[Rule | a_model("Other", kind=(Literal["other"],)), Field(discriminator="kind")]
 Tree = TypeAliasType("Tree", "list[Tree] | Rule")
@@ -193,6 +215,10 @@ Tree = TypeAliasType("Tree", "list[Tree] | Rule")
         (Tree, [[GIVEN]], lambda value: value[0][0]),
         (Json[Rule] | None, json.dumps(GIVEN), lambda value: value),
         (Secret[Rule], GIVEN, lambda value: value.get_secret_value()),
+        (Link, {"nextLink": {"keepDays": 365}}, lambda value: value.next_link),
+        (Chosen, {"more": {}, "keepDays": 365}, lambda value: value),
+        (Annotated[Rule, Json], json.dumps(GIVEN), lambda value: value),
+        (a_dataclass("Fixed", rule=(Final[Rule],)), {"rule": GIVEN}, lambda value: value.rule),
         (Aliased, {"window": {"keep_days": 365}}, lambda value: value.window),
         (Flat, {"More": {"first_rule": GIVEN}}, lambda value: value.rule),
     ],
@@ -245,7 +271,58 @@ def test_a_dataclass_gets_the_type_argument_of_its_base() -> None:
     @dataclasses.dataclass
     class Windows(Box[list[Window]]): ...
 
-    assert parse(Windows, {"content": [{"keepDays": 365}]}) == Windows([Window(365)])
+    class Later(Windows): ...
+
+    assert parse(Later, {"content": [{"keepDays": 365}]}) == Later([Window(365)])
+
+
+def test_the_validator_of_a_member_may_need_another_field() -> None:
+    snapshot, discard = declare(a_model)
+    checked = Annotated[snapshot, AfterValidator(lambda value, info: value if info.data.get("region") else int(""))]
+    kind = a_model("Volume", region=(str,), on_delete=(checked | discard,))
+
+    assert type(parse(kind, {"region": "east", "on_delete": {"name": "a", "vault": "b"}}).on_delete) is snapshot
+
+
+def test_the_error_of_a_pydantic_dataclass_does_not_quote_the_value() -> None:
+    kind = pydantic.dataclasses.dataclass(a_dataclass("Login", password=(Annotated[str, Field(min_length=9)],)))
+
+    with pytest.raises(DeploymentFailed, match=r"properties\.password") as failure:
+        parse(kind, {"password": "hunter2"})
+
+    assert "hunter2" not in str(failure.value)
+
+
+def test_an_outdated_pydantic_dataclass_has_the_defaults_of_its_fields() -> None:
+    kind = pydantic.dataclasses.dataclass(a_dataclass("Volume", new=(str,), force=(bool, Field(default=False))))
+
+    assert delete(kind, {}).force is False
+
+
+def test_a_type_variable_may_default_to_another() -> None:
+    second = typing_extensions.TypeVar("second", default=T)
+    pair = dataclasses.make_dataclass("Pair", [("first", T), ("second", second)], bases=())
+    pair = dataclasses.dataclass(types.new_class("Pair", (pair, Generic[T, second])))
+
+    received = parse(
+        a_dataclass("Properties", pair=(pair[Window],)), {"pair": {"first": {}, "second": {"keepDays": 2}}}
+    )
+
+    assert received.pair.second == Window(2)
+
+
+def test_an_outdated_dataclass_keeps_its_private_fields_and_annotated_defaults() -> None:
+    site = a_dataclass("Site", new=(str,), days=(Annotated[int, Field(default=7)],), _cache=(int, 0))
+
+    assert vars(delete(a_model("Properties", site=(site,)), {"site": {}}).site) == {"new": None, "days": 7, "_cache": 0}
+
+
+def test_outside_a_model_an_optional_class_keeps_a_value_whose_constant_has_changed() -> None:
+    engine = a_dataclass("Engine", version=(Literal["17"],))
+
+    assert delete(a_dataclass("Properties", engine=(engine | None,)), {"engine": {"version": "13"}}).engine == engine(
+        "13"
+    )
 
 
 def test_a_thing_that_was_created_with_the_default_is_not_replaced_when_it_gets_its_value() -> None:

@@ -37,6 +37,10 @@ class Login(BaseModel):
     api_key: SecretStr
 
 
+class AnyCaseLogin(Login):
+    kind: Annotated[Literal["login"], BeforeValidator(str.lower)]
+
+
 class Reference(BaseModel):
     kind: Literal["reference"]
     api_key: str
@@ -118,6 +122,7 @@ class SecretReference:
         (LoginTuple, LoginTuple("ann", PLAIN), ["[1]"]),
         (LoginTuple, {"user": "ann", "password": PLAIN}, [".password"]),
         (Annotated[Login, BeforeValidator(json.loads)], json.dumps({"api_key": PLAIN}), [""]),
+        (AnyCaseLogin | None, {"kind": "LOGIN", "api_key": PLAIN}, [".api_key"]),
         (Box[SecretStr], {"content": PLAIN}, [".content"]),
         (Json[Login], json.dumps({"apiKey": PLAIN}), [".apiKey"]),
         (Json[Login] | None, Fn.to_json_string({"api_key": PLAIN, "user": TOKEN}), [""]),

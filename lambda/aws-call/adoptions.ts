@@ -15,7 +15,7 @@
  * without it, which would fail that rollback. After an update, CloudFormation only skips such resources
  * (https://repost.aws/knowledge-center/cloudformation-stack-cleanup-stuck).
  */
-import { hasIgnoredEntry } from './partial-failure';
+import { listFailedEntries } from './failed-entries';
 import type { Run } from './send';
 import { deletesById, findCreation } from './update/change';
 import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
@@ -38,7 +38,8 @@ export class Adoptions {
    * @param response that of the call that gave the resource this ID; undefined if its error was ignored
    */
   record(request: ResourceRequest, id: string, call: SentCreate, response: unknown): void {
-    const isAdopted = response === undefined || hasIgnoredEntry(call, response);
+    // A failed entry that the call accepts may report that its thing has existed before.
+    const isAdopted = response === undefined || listFailedEntries(call, response).length > 0;
     this.#origins.set(toKey(request, id), isAdopted ? 'adopted' : 'created');
   }
 
@@ -47,9 +48,8 @@ export class Adoptions {
     const creation = findCreation(calls);
     if (creation === undefined || calls.delete === undefined || isSurelyOwn(calls, creation)) return false;
 
-    const origin =
-      this.#origins.get(toKey(request, request.physicalResourceId)) ??
-      (creation.ignoreErrorCodesMatching === undefined ? 'created' : 'unknown');
+    const mayAdopt = creation.ignoreErrorCodesMatching !== undefined || creation.expect?.length === 0;
+    const origin = this.#origins.get(toKey(request, request.physicalResourceId)) ?? (mayAdopt ? 'unknown' : 'created');
     if (origin === 'created') return false;
 
     const phase = await tryToReadPhase(request, run);

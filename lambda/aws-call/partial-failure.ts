@@ -17,8 +17,17 @@ import { isAuthorizationError, isThrottled, matches } from '../shared/aws/errors
 import { joinSentences } from '../shared/reason';
 
 /** Beside a denial and throttling, these mean that the thing is still there, and that another Delete can succeed. */
-const OBSTACLE =
-  /Internal|Unavailable|Serv(?:er|ice)_?(?:Error|Fail)|Concurrent|Conflict|In_?Use|Dependency|Referenced|Occupied|^Existing|not authorized|^(?:FunctionError|ExecutionFailed|40[13]|429|5\d\d)$/i;
+const OBSTACLES = [
+  /Internal|Unavailable|Unexpected|Serv(?:er|ice)_?(?:Error|Fail)|KmsError/i,
+  /Concurrent|Conflict|In_?Use|ENABLE_IN_PROGRESS|NOT_ALLOWED/i,
+  /Dependency|Referenced|Occupied|^Existing|AssociationsExist|DISASSOCIATE_ALL/i,
+  /^(?:FunctionError|ExecutionFailed|40[13]|429|5\d\d)$/i,
+];
+
+/** EC2 reports some obstacles as `InvalidParameter`. */
+const OBSTACLE_MESSAGE = /not authorized|must be removed/i;
+
+const GONE_MESSAGE = /not found|does not exist/i;
 
 const CHANGE_ADVICE =
   'The rest of the call may have taken effect. To accept this, add its code to ignoreErrorCodesMatching, or give the ' +
@@ -54,17 +63,17 @@ export async function findPartialFailure(
   return joinSentences([problem, isDeletion ? DELETE_ADVICE : CHANGE_ADVICE]);
 }
 
-/** Such an entry may report that its thing has existed before. */
-export function hasIgnoredEntry(call: SentChange, response: unknown): boolean {
-  return listFailedEntries(call, response).some((entry) => isIgnored(call, entry));
-}
-
 function isIgnored({ ignoreErrorCodesMatching }: SentChange, entry: FailedEntry): boolean {
   return toErrors(entry).some((error) => matches(ignoreErrorCodesMatching, error));
 }
 
 function isObstacle(entry: FailedEntry): boolean {
-  return toErrors(entry).some((error) => isAuthorizationError(error) || isThrottled(error) || matches(OBSTACLE, error));
+  if (entry.messages.some((message) => OBSTACLE_MESSAGE.test(message))) return true;
+  if (entry.codes.length === 0 && entry.messages.some((message) => GONE_MESSAGE.test(message))) return false;
+
+  return toErrors(entry).some(
+    (error) => isAuthorizationError(error) || isThrottled(error) || OBSTACLES.some((codes) => matches(codes, error)),
+  );
 }
 
 /** A message may quote a name that looks like a code, so it counts only for an entry that has no code. */

@@ -8,7 +8,7 @@ import { unescape } from 'node:querystring';
 import type { SentCall } from '../../src/wire/aws-call';
 import { isPlain } from '../shared/values';
 
-const DOCUMENT = /^(?:\w*Policy)?Document$/;
+const DOCUMENT = /^(?:\w*Policy)?Document(?:Template)?$|^AttestationPolicy$/;
 
 export const decodePolicies = ({ service }: SentCall, response: unknown): unknown =>
   service === 'iam' ? decode(response, '') : response;

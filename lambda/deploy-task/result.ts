@@ -1,6 +1,7 @@
 /** Judges the result of a job that has ended without an error. */
 import { quoteJob } from './reason';
 import type { SentCheck } from '../../src/wire/aws-call';
+import { isNotFound } from '../shared/aws/errors';
 import { findUnmetCheck, isEmpty, quoteField } from '../shared/aws/expect';
 import { findFields } from '../shared/aws/fields';
 import { isRecord, toRecord } from '../shared/values';
@@ -10,7 +11,11 @@ const STATUS_CODE = /^(?:http_?)?(?:status|code|status_?code)$/i;
 
 type Sign = readonly [name: RegExp, matches: (value: unknown) => boolean];
 
-const isSet = (value: unknown): boolean => Boolean(value) && !isEmpty(value);
+/** Python's `str(None)` is the first. */
+const NO_ERROR = /^(?:none|null|ok|success)$/i;
+
+const isSet = (value: unknown): boolean =>
+  Boolean(value) && !isEmpty(value) && !(typeof value === 'string' && NO_ERROR.test(value));
 
 /** How functions commonly report a failure instead of throwing it. */
 const FAILURE: readonly Sign[] = [
@@ -18,8 +23,10 @@ const FAILURE: readonly Sign[] = [
   [STATUS_CODE, (value) => /^[45]\d\d$/.test(String(value))],
   [/^(?:ok|success|successful|succeeded)$/i, (value) => value === false],
   [/^(?:exit|return)_?code$/i, (value) => /^-?[1-9]\d*$/.test(String(value))],
-  // JSON keeps `$fault` of the AWS SDK's errors, and `syscall` of those of Node.js.
+  // JSON keeps `$fault` of the AWS SDK's errors, `syscall` of those of Node.js, and `sqlState` or `name` of a driver's.
   [/^(?:error_?(?:message|type)|\$fault|syscall)$/i, isSet],
+  [/^sql_?state$/i, (value) => /^(?!0[0-2])[\dA-Z]{5}$/.test(String(value))],
+  [/^name$/, (value) => /^[A-Z]\w+(?:Error|Exception)$/.test(String(value))],
   // In JSON, any other `Error` is an empty object.
   [/^(?:err|error)$/i, (value) => isRecord(value) || isSet(value)],
 ];
@@ -27,9 +34,12 @@ const FAILURE: readonly Sign[] = [
 /** A job that has succeeded may list the rows that it has skipped. */
 const SKIPPED: readonly Sign[] = [[/^errors$/i, isSet]];
 
+/** The job itself is broken, as with `ModuleNotFoundError` or `NoSuchMethodError`. */
+const MISSING_CODE = /^(?:java\.|Runtime\.|(?:Module|Class|File|Handler)NotFound|NoSuch(?:Method|Field))/;
+
 const GONE: readonly Sign[] = [
   [STATUS_CODE, (value) => /^(?:404|410)$/.test(String(value))],
-  [/^(?:name|error_?type)$/i, (value) => /NotFound|NoSuch/.test(String(value))],
+  [/^(?:name|error_?type)$/i, (name) => isNotFound({ name }) && !MISSING_CODE.test(String(name))],
 ];
 
 export interface Suspicion {

@@ -6,7 +6,7 @@
  * | opens a connection       | its address                | every client, including `fetch` and HTTP/2       |
  * | writes an HTTP/1 request | the request's `Host` field | a proxy, and a connection that was opened before |
  *
- * Both hooks are on the socket, so a library that mocks requests, such as nock, never reaches them.
+ * A mocked request passes. Older versions of nock and msw use no real socket, and newer ones never look its host up.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { LookupFunction, Socket } from 'node:net';
@@ -15,8 +15,13 @@ import { hasAsyncContexts } from './call-scope';
 import { isAwsApi } from '../shared/aws-hosts';
 import { isRecord } from '../shared/json';
 
-/** Returns the error for an address that the current call must not reach. */
-type Guard = (host: string, port: number) => Error | undefined;
+interface Guard {
+  forbids(host: string, port: number): boolean;
+  /** Reports an attempt of the current call, and returns the error for its client. */
+  reject(host: string): Error;
+}
+
+type Method = (...args: readonly unknown[]) => unknown;
 
 /** The hooks outlive the modules of a test file, so all test files and copies of this package share their state. */
 const SHARED = Symbol.for('cdk-custom-resource-kit.aws-guard');
@@ -38,8 +43,7 @@ const HTTPS_PORT = 443;
 export function rejectAwsCalls<T>(call: () => T, onRejected: (error: Error) => void): T {
   if (!hasAsyncContexts()) return call();
 
-  const guard: Guard = (host, port) => {
-    if (!isAwsApi(host, port)) return undefined;
+  const reject = (host: string): Error => {
     // It has no `code`, so the AWS SDK does not retry.
     const error = new Error(
       `The handler tried to call AWS at ${host}. Mock its client, or set AWS_ENDPOINT_URL to an emulator. To use a ` +
@@ -48,7 +52,7 @@ export function rejectAwsCalls<T>(call: () => T, onRejected: (error: Error) => v
     onRejected(error);
     return error;
   };
-  return installHooks().run(guard, call);
+  return installHooks().run({ forbids: isAwsApi, reject }, call);
 }
 
 function installHooks(): Shared['guards'] {
@@ -58,14 +62,15 @@ function installHooks(): Shared['guards'] {
   Reflect.set(net, SHARED, shared);
 
   const { prototype } = net.Socket;
-  for (const [name, intercept] of Object.entries({ connect: rejectConnection, write: rejectRequest })) {
+  for (const [name, intercept] of Object.entries({ connect: guardConnection, write: guardRequest })) {
     const original = Reflect.get(prototype, name);
     if (shared.hooks.has(original)) continue;
 
     const hook = new Proxy(original, {
       apply: (method, socket, args) => {
         const guard = shared.guards.getStore();
-        return (guard && intercept(guard, socket, args)) ?? Reflect.apply(method, socket, args);
+        const proceed: Method = (...given) => Reflect.apply(method, socket, given);
+        return guard === undefined || isMocked(socket) ? proceed(...args) : intercept(guard, proceed, args, socket);
       },
     });
     shared.hooks.add(hook);
@@ -75,25 +80,33 @@ function installHooks(): Shared['guards'] {
   return shared.guards;
 }
 
-/** @returns the result of `connect`, or undefined if the connection is allowed */
-function rejectConnection(guard: Guard, socket: Socket, args: readonly unknown[]): Socket | undefined {
-  // Node.js itself passes all arguments as one array.
-  const [first, second] = args.flat();
-  const { host, port } = isRecord(first) ? first : { port: first, host: second };
-  const error = guard(typeof host === 'string' ? host : 'localhost', Number(port));
-  if (error === undefined) return undefined;
+/**
+ * nock and msw take over a socket in this way. For a request without a mock, they open another one.
+ *
+ * @see https://github.com/mswjs/interceptors/tree/main/src/interceptors/net
+ */
+const isMocked = (socket: Socket): boolean => Object.hasOwn(socket, '_writeGeneric');
 
-  // A failed lookup is an error that every client handles. Node.js would skip it for an IP address.
-  const lookup: LookupFunction = (_name, _options, done) => setImmediate(() => done(error, []));
-  return socket.connect({ host: 'localhost', port: 0, lookup });
+function guardConnection(guard: Guard, connect: Method, args: readonly unknown[]): unknown {
+  // Node.js itself passes all arguments as one array.
+  const [first, ...others] = args.flat();
+  const options = isRecord(first) ? first : { port: first, host: others[0] };
+  const host = typeof options.host === 'string' ? options.host : 'localhost';
+  if (!guard.forbids(host, Number(options.port))) return connect(...args);
+
+  // The rule has only names, which need a lookup. Every client handles its failure.
+  const lookup: LookupFunction = (_name, _options, done) => {
+    const error = guard.reject(host);
+    setImmediate(() => done(error, []));
+  };
+  return connect({ ...options, host, lookup }, ...others.filter((argument) => typeof argument === 'function'));
 }
 
-/** @returns the result of `write`, or undefined if the data is allowed */
-function rejectRequest(guard: Guard, socket: Socket, [data]: readonly unknown[]): false | undefined {
+function guardRequest(guard: Guard, write: Method, args: readonly unknown[], socket: Socket): unknown {
+  const [data] = args;
   const [, host, port = HTTPS_PORT] = (typeof data === 'string' && HOST_FIELD.exec(data)) || [];
-  const error = host === undefined ? undefined : guard(host, Number(port));
-  if (error === undefined) return undefined;
+  if (host === undefined || !guard.forbids(host, Number(port))) return write(...args);
 
-  socket.destroy(error);
+  socket.destroy(guard.reject(host));
   return false;
 }

@@ -5,10 +5,11 @@ from __future__ import annotations
 import json
 import re
 import sys
+import threading
 import time
 import uuid
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager, nullcontext, suppress
+from contextlib import contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any
@@ -32,8 +33,8 @@ _AWS_HOST = (
 _AWS_PORTS = {"80", "443", "http", "https"}
 _HOST_FIELD = re.compile(rb"[A-Z]+ \S+ HTTP/1\.1\r\n(?:[^\r\n]+\r\n)*?host: *([^\s:]+)(?::(\d+))?\r\n", re.IGNORECASE)
 
-# The rejected hosts of each running call. It is not a context variable, which a handler's threads would not inherit.
-_guarded_calls: dict[object, list[str]] = {}
+# The rejected hosts of each running call, by its thread. A handler's own threads would not inherit a context variable.
+_guarded_calls: dict[int, list[str]] = {}
 
 
 class DeploymentFailed(Exception):
@@ -246,13 +247,15 @@ class _AwsCallRejected(BaseException):
 @contextmanager
 def _reject_aws_calls() -> Iterator[None]:
     _watch_connections()
-    call = object()
-    hosts = _guarded_calls[call] = []
+    hosts = _guarded_calls[threading.get_ident()] = []
     try:
-        with suppress(_AwsCallRejected):
-            yield
+        yield
+    except BaseException:
+        # A task group wraps the rejection.
+        if not hosts:
+            raise
     finally:
-        del _guarded_calls[call]
+        del _guarded_calls[threading.get_ident()]
     if hosts:
         raise RuntimeError(
             f"The handler tried to call AWS at {hosts[0]}. Mock its client, or set AWS_ENDPOINT_URL to an emulator. "
@@ -281,7 +284,10 @@ def _audit(event: str, args: tuple[Any, ...]) -> None:
     if _guarded_calls and _is_aws_api(name, port):
         for hosts in list(_guarded_calls.values()):
             hosts.append(name)
-        raise _AwsCallRejected(name)
+        # A pool would wait forever for a thread that ends with a `BaseException`.
+        raise (_AwsCallRejected if threading.get_ident() in _guarded_calls else RuntimeError)(
+            f"{name} is a host of AWS."
+        )
 
 
 def _is_aws_api(host: str, port: object) -> bool:

@@ -91,18 +91,23 @@ describe('a creation', () => {
   });
 
   test.each([
-    ['ROLLBACK_IN_PROGRESS', false],
-    ['DELETE_IN_PROGRESS', true],
-  ])('that ignores an entry has adopted its thing: in %s, onDelete runs: %s', async (status, isDeleted) => {
-    const resource = aResource();
-    const create = publish('one', { ignoreErrorCodesMatching: 'Exists' });
-    respond(failWith('AlreadyExists'), status);
-    succeeded(await resource.create({ create, delete: deleteTopic }));
+    [{ ignoreErrorCodesMatching: 'Exists' }, 'ROLLBACK_IN_PROGRESS', false],
+    [{ ignoreErrorCodesMatching: 'Exists' }, 'DELETE_IN_PROGRESS', true],
+    [{ expect: [] }, 'ROLLBACK_IN_PROGRESS', false],
+    [{ expect: [] }, 'DELETE_IN_PROGRESS', true],
+  ])(
+    'that accepts an entry with %j has adopted its thing: in %s, onDelete runs: %s',
+    async (options, status, isDeleted) => {
+      const resource = aResource();
+      const create = publish('one', options);
+      respond(failWith('AlreadyExists'), status);
+      succeeded(await resource.create({ create, delete: deleteTopic }));
 
-    succeeded(await resource.delete());
+      succeeded(await resource.delete());
 
-    expect(aws.actions.includes('DeleteTopic')).toBe(isDeleted);
-  });
+      expect(aws.actions.includes('DeleteTopic')).toBe(isDeleted);
+    },
+  );
 });
 
 describe('an Update', () => {
@@ -147,6 +152,8 @@ describe('a Delete', () => {
     ['InternalError', 'FAILED'],
     ['SlowDown', 'FAILED'],
     ['ImageReferencedByManifestList', 'FAILED'],
+    ['unexpectedError', 'FAILED'],
+    ['NOT_ALLOWED', 'FAILED'],
     ['NoSuchVersion', 'SUCCESS'],
     ['InvalidParameter', 'SUCCESS'],
   ])('with %s after an entry that is gone ends in %s, whatever the key', async (code, status) => {
@@ -159,6 +166,15 @@ describe('a Delete', () => {
     respond(listErrors('AccessDenied'));
 
     expect(await deleteExisting(deleteObjects(options))).toMatchObject({ status: 'SUCCESS' });
+  });
+
+  test.each([
+    ['<Code>InvalidParameter</Code><Message>Endpoint must be removed from route table</Message>', 'FAILED'],
+    ['<Message>Value not found for attribute internalPhone</Message>', 'SUCCESS'],
+  ])('with the entry %s ends in %s', async (entry, status) => {
+    respond({ raw: `<DeleteResult><Error>${entry}</Error></DeleteResult>` });
+
+    expect(await deleteExisting(deleteObjects())).toMatchObject({ status });
   });
 
   test('succeeds once the cause is removed', async () => {

@@ -104,6 +104,8 @@ test.each<[unknown, string]>([
   [{ ok: false, errors: ['No table'] }, 'a result with ok: false'],
   [{ name: 'AccessDenied', $fault: 'client' }, 'a result with $fault: "client"'],
   [{ code: 'ECONNREFUSED', syscall: 'connect' }, 'a result with syscall: "connect"'],
+  [{ code: 'ER_NO_SUCH_TABLE', sqlState: '42S02' }, 'a result with sqlState: "42S02"'],
+  [{ name: 'PrismaClientKnownRequestError' }, 'a result with name: "PrismaClientKnownRequestError"'],
   [{ statusCode: 404 }, 'a result with statusCode: 404'],
   [{ error: new Error('No table') }, 'a result with error: an object'],
   ['FAILED', '"FAILED"'],
@@ -182,6 +184,9 @@ describe('a job that an earlier version has accepted', () => {
     [{ ok: false, deleted: 404 }, 'DELETE_IN_PROGRESS', 'FAILED'],
     [{ statusCode: 404, error: 'No such tenant' }, 'DELETE_IN_PROGRESS', 'SUCCESS'],
     [{ name: 'NoSuchBucket', $fault: 'client' }, 'DELETE_IN_PROGRESS', 'SUCCESS'],
+    [{ errorType: 'QueueDoesNotExist' }, 'DELETE_IN_PROGRESS', 'SUCCESS'],
+    [{ ...FAILURE, errorType: 'ModuleNotFoundError' }, 'DELETE_IN_PROGRESS', 'FAILED'],
+    [{ statusCode: 200, error: 'None', errorMessage: 'OK' }, 'DELETE_IN_PROGRESS', 'SUCCESS'],
     [FAILURE, 'ROLLBACK_IN_PROGRESS', 'SUCCESS'],
   ])('as onDestroy, with %j in %s, is a %s', async (result, stackStatus, status) => {
     const resource = aResource();

@@ -12,7 +12,7 @@ import { AWS_APIS } from '../../../local/shared/aws-hosts';
 import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
 import { skipAllBut } from '../check/support/run';
 
-const HOST = '127.0.0.1';
+const HOST = 'localhost';
 const REJECTED = `The handler tried to call AWS at ${HOST}.`;
 
 let aws: Server;
@@ -35,9 +35,9 @@ beforeEach(async () => {
   [requests, connections] = [0, 0];
   [aws, other] = [await startServer(), await startServer()];
   aws.on('connection', () => (connections += 1));
-  url = `http://${formatAddress(aws)}`;
-  port = Number(new URL(url).port);
-  AWS_APIS.push({ host: /^127\.0\.0\.1$/, ports: [port] });
+  port = Number(new URL(`http://${formatAddress(aws)}`).port);
+  url = `http://${HOST}:${port}`;
+  AWS_APIS.push({ host: /^localhost$/, ports: [port] });
 });
 
 afterEach(() => {
@@ -111,7 +111,7 @@ test.each<[string, (agent: Agent) => Promise<unknown>]>([
 
 test.each(['GET', 'CONNECT'])("a handler cannot reach AWS through a proxy's %s", async (method) => {
   other.on('connect', (_, socket) => socket.end(String((requests += 1))));
-  const host = formatAddress(aws);
+  const host = `${HOST}:${port}`;
   const options = { method, path: method === 'GET' ? url : host, headers: { host } };
   const handler = calling(async () => request(`http://${formatAddress(other)}`, options));
 
@@ -127,6 +127,16 @@ test('a handler that has timed out cannot connect later', async () => {
   await new LocalResource(handler, { timeout: 0.02, rollback: false }).create();
 
   expect(await late).toContain(REJECTED);
+});
+
+test('a socket that a mock has taken over, as nock and msw do, is not rejected', async () => {
+  const _writeGeneric = jest.fn();
+  const socket = Object.assign(new Socket(), { _writeGeneric });
+  const write = async () => socket.write(`GET / HTTP/1.1\r\nHost: ${HOST}:${port}\r\n\r\n`);
+
+  succeeded(await new LocalResource(calling(write)).create());
+
+  expect([_writeGeneric.mock.calls.length, connections]).toEqual([1, 0]);
 });
 
 test('a handler reaches any other server', async () => {

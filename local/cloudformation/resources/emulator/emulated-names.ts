@@ -213,6 +213,13 @@ export function identify(resource: Declaration | undefined): string | undefined 
   return JSON.stringify([resource.Type, name, lookUp.locate?.(name, resource.Properties)]);
 }
 
+/** What precedes the name in a response, if a quote or a tag is not exact enough. */
+const BEGINNINGS: Readonly<Partial<Record<string, readonly string[]>>> = {
+  'AWS::Logs::MetricFilter': ['"filterName":"'],
+  'AWS::SNS::Topic': [':'],
+  'AWS::SQS::Queue': ['/'],
+};
+
 /** @returns the resource's given name, if the emulator already has a resource of that type with it */
 export async function findTakenName(
   emulator: Emulator,
@@ -227,7 +234,7 @@ export async function findTakenName(
   if (ERROR.test(response)) return undefined;
 
   // The name is a whole value, or the end of an ARN or a queue's URL.
-  const beginnings = type === 'AWS::SQS::Queue' ? ['/'] : type === 'AWS::SNS::Topic' ? [':'] : ['"', '>'];
+  const beginnings = BEGINNINGS[type] ?? ['"', '>'];
   const isListed = beginnings.some((start) => ['"', '<'].some((end) => response.includes(`${start}${name}${end}`)));
   return isListed ? name : undefined;
 }

@@ -6,6 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from http.client import HTTPConnection
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from multiprocessing.pool import ThreadPool
 from threading import Thread
 
 import pytest
@@ -78,6 +79,11 @@ def get_in_thread(server: Server) -> None:
         pool.submit(get, server)
 
 
+def get_in_pool(server: Server) -> None:
+    with ThreadPool(1) as pool:
+        pool.map(get, [server])
+
+
 def retry(server: Server) -> None:
     while True:
         with suppress(Exception):
@@ -104,7 +110,7 @@ def test_the_rule_for_hosts(host: str, port: object, is_api: bool) -> None:
     assert testing._is_aws_api(host, port) is is_api
 
 
-@pytest.mark.parametrize("call", [get, connect, get_in_thread, retry, hide])
+@pytest.mark.parametrize("call", [get, connect, get_in_thread, get_in_pool, retry, hide])
 def test_a_call_to_aws_fails_the_test(aws: Server, call: Callable[[Server], None]) -> None:
     with pytest.raises(RuntimeError, match=REJECTED):
         calling(lambda: call(aws)).create()

@@ -125,7 +125,8 @@ class SecretReference:
         (AnyCaseLogin | None, {"kind": "LOGIN", "api_key": PLAIN}, [".api_key"]),
         (Box[SecretStr], {"content": PLAIN}, [".content"]),
         (Json[Login], json.dumps({"apiKey": PLAIN}), [".apiKey"]),
-        (Json[Login] | None, Fn.to_json_string({"api_key": PLAIN, "user": TOKEN}), [""]),
+        (Json[Login] | None, Fn.to_json_string({"api_key": PLAIN, "user": TOKEN}), [".api_key"]),
+        (Json[Login], TOKEN, [""]),
     ],
 )
 def test_any_value_for_a_secret_is_reported_at_any_depth_and_not_shown(stack, hint, value, paths):

@@ -4,7 +4,7 @@ import { createContainerJob } from './container';
 import { createExecutionJob } from './execution';
 import { expectNewCode } from './functions';
 import type { Job, JobState } from './job';
-import { pickOutputs } from './outputs';
+import { keepOutputs, pickOutputs } from './outputs';
 import { computeRunId } from './plan';
 import { checkResult, describeDoubt, describeFailure, judgeResult } from './result';
 import { classifyStartError, Declined, type TransientFailure } from './transient-failures';
@@ -179,9 +179,9 @@ export class Run {
     if (state.status === 'succeeded') {
       const expect = this.task.job.kind === 'container' ? [] : this.task.job.expect;
       try {
-        if (expect === undefined) await this.#rejectFailedResult(state.result, state.link);
-        else checkResult(state.result, expect);
-        return { outputs: pickOutputs(this.task, state.result) };
+        checkResult(state.result, expect);
+        const hasFailed = expect === undefined && (await this.#forgiveFailedResult(state.result, state.link));
+        return { outputs: hasFailed ? keepOutputs(this.task) : pickOutputs(this.task, state.result) };
       } catch (error) {
         return fail(`${name} ${formatError(error)}`);
       }
@@ -226,15 +226,21 @@ export class Run {
     }
   }
 
-  /** A rollback cannot get an `expect`, and may run a job whose result an earlier version has accepted. */
-  async #rejectFailedResult(result: unknown, link: string): Promise<void> {
+  /**
+   * A rollback cannot get an `expect`, and may run a job whose result an earlier version has accepted.
+   *
+   * @returns whether the result is a failure in a rollback
+   * @throws for any other failure
+   */
+  async #forgiveFailedResult(result: unknown, link: string): Promise<boolean> {
     const { requestType, logicalResourceId, log } = this.request;
     const suspicion = judgeResult(result, requestType === 'Delete');
-    if (suspicion === undefined) return;
+    if (suspicion === undefined) return false;
 
     const { sign, isFailure } = suspicion;
     if (isFailure && !(await this.#runsInRollback())) throw new Error(describeFailure(sign, this.request));
     log.warn(`${logicalResourceId}: ${this.#job.name} ${describeDoubt(sign)}`, { link });
+    return isFailure;
   }
 
   /** Whether the job is meant to run in a rollback or a deletion. */

@@ -50,6 +50,7 @@ async function provokeFailure(survey: Survey, scenario: Scenario, [from, to]: Ch
   survey.signal?.throwIfAborted();
   const { ok, physicalId = thing.physicalId } = await sendUpdate(survey, thing, to.sent, invalid);
   if (ok) {
+    scenario.steps.push(`Update ${quote(thing)} to invalid values, and undo that`);
     await undo(survey, thing, physicalId, invalid);
     return false;
   }
@@ -76,6 +77,9 @@ async function undo(survey: Survey, thing: Thing, newId: string, invalid: ValueO
     outcome = await remove(outcome.physicalId, example.sent);
   }
   if (outcome.ok) return;
+
+  // The thing still has the invalid values, so the cleanup's properties may not lead to it.
+  if (isInPlace && (await remove(physicalId, invalid)).ok) return;
 
   const name = quote({ ...thing, physicalId: newId });
   survey.findings.addCaveat(`The handler accepted invalid values for ${name}, and failed to undo that. It may remain.`);

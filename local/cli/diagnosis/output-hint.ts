@@ -25,8 +25,9 @@ export async function findOutputHint(
   const erased = event ? [] : await cloudFormation.listErasedOutputs(stackName, logicalId);
   if (erased.includes(output)) {
     return (
-      `An earlier rollback erased the output ${output} of ${logicalId}, as happens if its thing is missing. ` +
-      'Restore the thing, or let the handler create it again. Then change a property, so that an Update returns the output.'
+      `An earlier rollback erased the output ${output} of ${logicalId}, as happens if its thing is missing, or if ` +
+      'its call fails again. Restore the thing, or remove that cause. Then change a property, so that an Update returns ' +
+      'the output.'
     );
   }
 

@@ -20,6 +20,7 @@ export interface ResourceRequest {
   readonly properties: ValueObject;
   /** The names of the resource's attributes that the template reads. */
   readonly attributesRead: readonly string[];
+  readonly updateReplacePolicy?: ResourceState['updateReplacePolicy'];
   /** Aborted when another resource fails and CloudFormation stops waiting. A Delete is never cancelled. */
   readonly cancelled?: AbortSignal;
   /** Whether the request fails without a package that Lambda provides, even if the CLI could install that. */
@@ -32,7 +33,6 @@ export interface ResourceUpdate extends ResourceRequest {
   readonly physicalId: string;
   readonly oldProperties: ValueObject;
   readonly attributes: ValueObject;
-  readonly updateReplacePolicy?: ResourceState['updateReplacePolicy'];
   /** Whether the deployment runs without rollback. */
   readonly disableRollback?: boolean;
 }

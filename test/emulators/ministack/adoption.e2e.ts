@@ -179,6 +179,28 @@ describe('a table', () => {
     succeeded(await second.deploy(stack, { assembly }));
   });
 
+  test('that was retained, and then deleted by hand, is created again', async () => {
+    const name = `${NAME}-again`;
+    const cloudFormation = open(anApp('Again', aTable(name, { DeletionPolicy: 'Retain' })));
+    await cloudFormation.deploy();
+    await cloudFormation.destroy();
+    await dynamodb.deleteTable({ TableName: name });
+
+    succeeded(await cloudFormation.deploy());
+
+    expect(await count(name)).toBe(0);
+  });
+
+  test('that is retained survives a new name without state', async () => {
+    const retained = (name: string) => anApp('Renames', aTable(`${NAME}-${name}`, { UpdateReplacePolicy: 'Retain' }));
+    await open(retained('first')).deploy();
+    await fill(`${NAME}-first`);
+
+    succeeded(await open(retained('second')).deploy());
+
+    expect([await count(`${NAME}-first`), await count(`${NAME}-second`)]).toEqual([1, 0]);
+  });
+
   test('that its replacement has retained returns in the rollback', async () => {
     const retained = (name: string) => anApp('Retains', aTable(`${NAME}-${name}`, { UpdateReplacePolicy: 'Retain' }));
     const cloudFormation = open(retained('old'));

@@ -170,7 +170,7 @@ describe('a job that an earlier version has accepted', () => {
     ['AN_UNKNOWN_STATUS', 'FAILED'],
   ])('with runOnRollback, in %s, is a %s', async (stackStatus, status) => {
     const resource = aResource({ rollback: false });
-    const task = { ...playResult({})(), runOnRollback: true };
+    const task = { ...playResult({ id: 'a' })(), runOnRollback: true, outputTypes: { id: 'string' } };
     await resource.create(task);
     playResult(FAILURE);
     world.readStackStatus = () => stackStatus;

@@ -10,7 +10,7 @@
  *
  * A rollback is never stopped, because it returns to a thing that the stack had.
  */
-import { findTakenName, identify } from './emulated-names';
+import { findTakenName, identify, isReportedMissing } from './emulated-names';
 import { Emulator } from './emulator';
 import { declare } from './emulator-differences';
 import { deriveStackName, EmulatorRejection, EmulatorStack, isSameResource } from './emulator-stack';
@@ -41,6 +41,15 @@ export async function rejectAdoption(request: ResourceRequest, emulator: Emulato
   }
 
   throw new Error(`${name} ${ALREADY_EXISTS} ${FIX}`);
+}
+
+/** The stack of a retained resource outlives a thing that the user deletes, and would then report it as created. */
+export async function forgetDeletedThing(request: ResourceRequest, emulator: Emulator): Promise<void> {
+  const stack = emulator.getStack(request);
+  const earlier = await stack.readResource();
+  if (earlier === undefined || identify(earlier) !== identify(declare(request.type, request.properties))) return;
+
+  if (await isReportedMissing(emulator, request.stack.region, earlier)) await stack.delete();
 }
 
 /** Fails a new resource whose name the emulator rejects. As a stand-in, it would lead functions to the other thing. */

@@ -10,7 +10,7 @@
  * | another ID, although the identity is the same   | has that ID, and the update is a stand-in            |
  * | no real value for the ID or an attribute        | exists, and that value is a stand-in                 |
  */
-import { rejectAdoption, rejectConflict } from './adoption';
+import { forgetDeletedThing, rejectAdoption, rejectConflict } from './adoption';
 import { findTakenName } from './emulated-names';
 import { Emulator } from './emulator';
 import { allowPlainHttp, correctValue, declare, getCorrection } from './emulator-differences';
@@ -18,7 +18,7 @@ import { Declaration, deriveStackName, EmulatorRejection, findPhysicalId, Output
 import { describeLostData, hasNewKeys } from './lost-data';
 import { arn, findGivenName } from '../names';
 import { ResourceRequest, ResourceUpdate, Success } from '../resource-provider';
-import { describeOtherOwner, findOtherOwner, findOwnerOfName, recordOwner } from './state-file-owner';
+import { describeOtherOwner, findOtherOwner, findOwnerOfName, qualifyGivenName, recordOwner } from './state-file-owner';
 import { sha256 } from '../../../../src/wire/hash';
 import { Value, ValueObject } from '../../template/value';
 import { readTags } from '../tags';
@@ -60,7 +60,10 @@ export async function emulate(emulation: Emulation, emulator: Emulator): Promise
   }
 
   await rejectAdoption(request, emulator);
-  return put(emulation, emulator, before);
+  if ('physicalId' in request || before === undefined) return put(emulation, emulator, before);
+
+  await forgetDeletedThing(request, emulator);
+  return put(emulation, emulator, await emulator.getStack(request).read());
 }
 
 /**
@@ -96,7 +99,7 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
   const declared = declare(type, properties, GeneratedName);
   const resource: Declaration = {
     ...(emulator.enforcesPermissions ? allowPlainHttp(declared) : declared),
-    ...(isRetained(emulation) && { UpdateReplacePolicy: 'Retain' }),
+    ...(isRetained(emulation, before) && { UpdateReplacePolicy: 'Retain' }),
   };
 
   const recorded = { PhysicalId: oldId, GeneratedName, ...recordOwner(emulator, resource, before) };
@@ -150,13 +153,16 @@ async function complete(
     newId === undefined && "The emulator does not return the resource's ID.",
     missing.length > 0 && `The emulator does not return the attributes [${missing.join(', ')}].`,
   ];
-  const note = isReplaced || hasNewKeys(request) ? describeLostData(request, isRetained(emulation)) : undefined;
+  const note = isReplaced || hasNewKeys(request) ? describeLostData(request, isRetained(emulation, before)) : undefined;
   return { physicalId, attributes, standIn: reasons.filter(Boolean).join(' ') || undefined, note };
 }
 
 /** The emulator deletes a replaced resource at once. moto takes the policy for a change, so only a replacement has it. */
-function isRetained({ request, isInPlace }: Emulation): boolean {
-  return 'physicalId' in request && !isInPlace && request.updateReplacePolicy === 'Retain';
+function isRetained({ request, isInPlace }: Emulation, before: Outputs | undefined): boolean {
+  // Without a state file, a new name arrives as a creation.
+  const isRenamed =
+    before?.GivenName !== undefined && before.GivenName !== qualifyGivenName(declare(request.type, request.properties));
+  return ('physicalId' in request ? !isInPlace : isRenamed) && request.updateReplacePolicy === 'Retain';
 }
 
 /** Generates a name of the form `<logical ID>-<12 letters or digits>`, as CloudFormation does for a secret. */

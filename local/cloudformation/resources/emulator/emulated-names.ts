@@ -213,6 +213,16 @@ export function identify(resource: Declaration | undefined): string | undefined 
   return JSON.stringify([resource.Type, name, lookUp.locate?.(name, resource.Properties)]);
 }
 
+/** Whether the emulator itself reports that a name does not exist. A list that lacks it may be incomplete. */
+export async function isReportedMissing(emulator: Emulator, region: string, resource: Declaration): Promise<boolean> {
+  const lookUp = LOOK_UPS[resource.Type];
+  const name = lookUp && resource.Properties[lookUp.property];
+  if (lookUp === undefined || typeof name !== 'string') return false;
+
+  const response = await lookUp.ask(emulator, region, name, resource.Properties);
+  return ERROR.test(response) && /NotFound|NoSuch|NotExist|NonExistent/.test(response);
+}
+
 /** What precedes the name in a response, if a quote or a tag is not exact enough. */
 const BEGINNINGS: Readonly<Partial<Record<string, readonly string[]>>> = {
   'AWS::Logs::MetricFilter': ['"filterName":"'],

@@ -53,7 +53,7 @@ export function describeOtherOwner(logicalId: string, owner: string): string {
   );
 }
 
-function qualifyGivenName({ Type, Properties }: Declaration): string | undefined {
+export function qualifyGivenName({ Type, Properties }: Declaration): string | undefined {
   const name = findGivenName(Type, Properties);
   return name && `${Type} ${name}`;
 }

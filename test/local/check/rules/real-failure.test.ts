@@ -1,5 +1,7 @@
 /** The check makes one Update really fail, with invalid values. */
+import { z } from 'zod';
 import type { CustomResourceRequest } from '../../../../local';
+import { toLambdaFunction } from '../../../../local/in-process/provider-framework';
 import { toRecord } from '../../../../local/shared/json';
 import { check, skipAllBut } from '../support/run';
 
@@ -14,6 +16,7 @@ interface Traits {
   readonly failedId?: (event: CustomResourceRequest) => unknown;
   /** What the handler does with a text that is no string. */
   readonly onInvalid?: 'fail' | 'crash' | 'store' | 'replace' | 'store for good';
+  readonly rejectsInvalidDelete?: boolean;
   readonly deletesBy?: 'name' | 'ID';
 }
 
@@ -25,6 +28,7 @@ async function checkNotes(traits: Traits, examples: readonly object[] = NOTES) {
   const work = (event: CustomResourceRequest): string => {
     const { Name = 'inbox', Text } = event.ResourceProperties;
     if (event.RequestType === 'Delete') {
+      if (traits.rejectsInvalidDelete && typeof Text !== 'string') throw new Error('Text must be a string.');
       notes.delete(deletesBy === 'name' ? String(Name) : event.PhysicalResourceId);
       return event.PhysicalResourceId;
     }
@@ -74,6 +78,7 @@ test.each<[string, Traits]>([
   ['fails with the name as its ID', { failedId: ({ ResourceProperties }) => String(ResourceProperties.Name) }],
   ['fails with another ID, but deletes by ID', { failedId: () => 'failed', deletesBy: 'ID' }],
   ['does not respond to invalid values', { onInvalid: 'crash' }],
+  ['cannot undo invalid values', { onInvalid: 'store for good' }],
   ['stores invalid values', { onInvalid: 'store' }],
   ['creates another thing from invalid values', { onInvalid: 'replace', deletesBy: 'ID' }],
 ])('a handler that %s passes, and leaves nothing', async (_name, traits) => {
@@ -84,11 +89,31 @@ test.each<[string, Traits]>([
   expect(invalid).toHaveLength(1);
 });
 
-test('a success that cannot be undone is reported', async () => {
-  expect(await checkNotes({ onInvalid: 'store for good' })).toMatchObject({
+test('a success that can be neither undone nor deleted is reported', async () => {
+  expect(await checkNotes({ onInvalid: 'store for good', rejectsInvalidDelete: true })).toMatchObject({
     verdict: 'no-bug',
     caveat: expect.stringContaining('accepted invalid values for "todo"'),
   });
+});
+
+test('a handler that cannot undo invalid values is not blamed for what they have created', async () => {
+  const members = new Set<string>();
+  const onEvent = async (event: CustomResourceRequest) => {
+    const { Group, Member } = event.ResourceProperties;
+    if (event.RequestType === 'Update') members.delete(z.string().parse(event.OldResourceProperties.Member));
+    members[event.RequestType === 'Delete' ? 'delete' : 'add'](String(Member));
+    return { PhysicalResourceId: String(Group) };
+  };
+  const examples = ['a', 'b'].map((Member) => ({ Group: 'g', Member }));
+  const observe = () => members.size > 0 && [...members];
+
+  const { verdict } = await check(toLambdaFunction({ onEvent }, 'checkHandler'), {
+    examples,
+    observe,
+    skip: skipAllBut('update', 'failed-update'),
+  });
+
+  expect([verdict, [...members]]).toEqual(['no-bug', []]);
 });
 
 test('only changed values become invalid, and no property or flag is lost', async () => {

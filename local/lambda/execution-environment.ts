@@ -13,7 +13,7 @@ import { Processes, removeFolder } from './processes';
 import { RuntimeResponse, RuntimeApi, RuntimeInvocation } from './runtime-api';
 import { getOperatingSystem } from '../operating-system';
 import { findRelayedArn } from './relays';
-import { AWS_HOST } from '../shared/aws-hosts';
+import { AWS_APIS } from '../shared/aws-hosts';
 import { PROCESS_PHRASES } from '../shared/phrases';
 import { Programs } from './runtimes/programs';
 
@@ -230,7 +230,7 @@ function buildEnvironment(
       AWS_ENDPOINT_URL_LAMBDA: definition.environment.AWS_ENDPOINT_URL_LAMBDA ?? '',
     }),
     ...(nodePath !== '' && { NODE_PATH: nodePath }),
-    CUSTOM_RESOURCE_KIT_NETWORK: JSON.stringify({ routes: {}, ...definition.network, awsHost: AWS_HOST }),
+    CUSTOM_RESOURCE_KIT_NETWORK: JSON.stringify({ routes: {}, ...definition.network, awsApis: AWS_APIS }),
     CUSTOM_RESOURCE_KIT_PHRASES: JSON.stringify(PROCESS_PHRASES),
     _HANDLER: definition.handler,
     LAMBDA_TASK_ROOT: taskRoot,

@@ -14,10 +14,10 @@ const AWS_DOMAIN = String.raw`.*\.(amazonaws\.(com|com\.cn|eu)|api\.amazonwebser
 export const AWS_HOST = `${NO_FUNCTION_URL}${AWS_DOMAIN}`;
 
 /** AWS's APIs use ports 80 and 443. Others belong to servers such as a database, which the user has named on purpose. */
-export const AWS_APIS = [{ host: new RegExp(AWS_HOST), ports: [80, 443] }];
+export const AWS_APIS = [{ host: AWS_HOST, ports: [80, 443] }];
 
 export function isAwsApi(host: string, port: number): boolean {
   // DNS ignores case and a trailing dot: https://www.rfc-editor.org/rfc/rfc1034#section-3.1
   const name = host.toLowerCase().replace(/\.$/, '');
-  return AWS_APIS.some((api) => api.host.test(name) && api.ports.includes(port));
+  return AWS_APIS.some((api) => new RegExp(api.host).test(name) && api.ports.includes(port));
 }

@@ -1,9 +1,10 @@
 /** A response to CloudFormation's real host name reaches the local store, whichever client the handler uses. */
 import { LocalCloudFormation } from '../../local';
+import { NO_METADATA, useAwsStandIn } from './support/aws-stand-in';
 import { oneResource } from './support/one-resource';
-import { EXPECT_SEAL, SEALED_NETWORK } from './support/sealed-network';
 import { LOCAL_PREFIX } from '../../local/cloudformation/events/stack-event';
 
+const aws = useAwsStandIn();
 const open: LocalCloudFormation[] = [];
 afterEach(async () => {
   await Promise.all(open.splice(0).map((cloudFormation) => cloudFormation.close()));
@@ -41,15 +42,15 @@ test('an error of a function is reported immediately, with the delay before its 
 });
 
 test('without an emulator, a call to AWS fails at once and suggests --endpoint', async () => {
-  const code = `${EXPECT_SEAL.node}
-    const { S3 } = require('@aws-sdk/client-s3');
-    exports.handler = async () => new S3().listBuckets();`;
+  const code = `const { S3 } = require('@aws-sdk/client-s3');
+    exports.handler = async () => new S3({ endpoint: '${aws.url}' }).listBuckets();`;
   const cloudFormation = new LocalCloudFormation(oneResource(code), {
-    lambda: { environment: SEALED_NETWORK, retryDelaysMs: [0] },
+    lambda: { environment: NO_METADATA, retryDelaysMs: [0] },
   });
   open.push(cloudFormation);
 
-  expect((await cloudFormation.deploy()).reason).toMatch(/s3\.us-east-1\.amazonaws\.com.*--endpoint/);
+  expect((await cloudFormation.deploy()).reason).toMatch(/The function called localhost.*--endpoint/);
+  expect(aws.connections).toBe(0);
 });
 
 // Different versions of aws-cdk-lib name and quote the package differently.

@@ -7,11 +7,12 @@ import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
 import { type IGrantable, Role } from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { type AuthorizingEmulator, ROOT_CREDENTIALS, startAuthorizingEmulator } from './support/authorizing-emulator';
+import { LocalCloudFormation } from '../../../local';
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize, withCloudFormation } from '../../examples/support';
 import { records, runCli } from '../../local/cli/support/run-cli';
-import { EXPECT_SEAL, SEALED_NETWORK } from '../../local/support/sealed-network';
+import { STAND_IN_HOST, useAwsStandIn } from '../../local/support/aws-stand-in';
 import { ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
 
 const PYTHON = join(__dirname, '.venv/bin/python');
@@ -51,6 +52,7 @@ def delete(request, found):
 
 type Grant = (table: Table, provider: IGrantable) => unknown;
 
+const aws = useAwsStandIn();
 const project = new UserProject();
 let emulator: AuthorizingEmulator;
 let dynamodb: DynamoDB;
@@ -233,34 +235,36 @@ test.each([
   [
     'Node',
     lambda.Runtime.NODEJS_22_X,
-    `${EXPECT_SEAL.node}
-    exports.handler = () => new Promise((resolve) => {
-      const socket = require('node:net').connect({ host: 'sts.amazonaws.com', port: 443 });
+    `exports.handler = ({ host, port }) => new Promise((resolve) => {
+      const socket = require('node:net').connect({ host, port }).on('close', resolve);
       socket.on('error', ({ message }) => resolve([process.env.AWS_ACCESS_KEY_ID, message]));
     });`,
   ],
   [
     'Python',
     lambda.Runtime.PYTHON_3_13,
-    `${EXPECT_SEAL.python}
-import socket
+    `import os, socket
 def handler(event, context):
     try:
-        socket.create_connection(("sts.amazonaws.com", 443))
+        socket.create_connection((event["host"], event["port"]))
     except Exception as error:
         return [os.environ["AWS_ACCESS_KEY_ID"], str(error)]`,
   ],
-])("with a role's keys, a function in %s cannot call the real AWS", async (name, runtime, code) => {
+])("with a role's keys, a function in %s cannot call AWS", async (name, runtime, code) => {
   const assembly = synthesize((app) => addFunction(new Stack(app, `Guard${name}`), name, runtime, code));
-  const options = { emulator: emulator.endpoint, lambda: { python: PYTHON, environment: SEALED_NETWORK } };
+  const local = new LocalCloudFormation(assembly, { emulator: emulator.endpoint, lambda: { python: PYTHON } });
+  const event = { host: STAND_IN_HOST, port: aws.port };
 
-  await withCloudFormation(assembly, options, async (local) => {
+  try {
     await local.deploy();
-    const { payload } = await local.lambda.invoke(local.lambda.findFunction(name) ?? '', {});
+    const { payload } = await local.lambda.invoke(local.lambda.findFunction(name) ?? '', event);
 
     expect(payload).toEqual([
       expect.stringMatching(/^ASIA/),
-      expect.stringContaining('The function called sts.amazonaws.com instead of the emulator'),
+      expect.stringContaining(`The function called ${STAND_IN_HOST} instead of the emulator`),
     ]);
-  });
+    expect(aws.connections).toBe(0);
+  } finally {
+    await local.close();
+  }
 });

@@ -8,13 +8,12 @@ import { App, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { buildSync } from 'esbuild';
 import { s3 } from './support/emulator';
+import { LocalCloudFormation } from '../../../local';
 import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
 import { PROCESS_PHRASES } from '../../../local/shared/phrases';
-import { withCloudFormation } from '../../examples/support';
-import { EXPECT_SEAL, SEALED_NETWORK, STOPPED_BY_SEAL } from '../../local/support/sealed-network';
+import { NO_METADATA, STAND_IN_HOST, useAwsStandIn } from '../../local/support/aws-stand-in';
 
-const HANDLER = `${EXPECT_SEAL.node}
-  const clients = {
+const HANDLER = `const clients = {
     DynamoDB: require('aws-sdk/clients/dynamodb'),
     Lambda: require('aws-sdk/clients/lambda'),
     Logs: require('aws-sdk/clients/cloudwatchlogs'),
@@ -22,8 +21,11 @@ const HANDLER = `${EXPECT_SEAL.node}
     SecretsManager: require('aws-sdk/clients/secretsmanager'),
     SNS: require('aws-sdk/clients/sns'),
   };
-  exports.handler = async ({ client, options, action, parameters }) => {
-    const request = new clients[client]({ maxRetries: 0, ...options })[action](parameters);
+  // Not every system resolves a name below localhost, such as a bucket's, without asking DNS.
+  const lookup = (_, options, callback) => require('node:dns').lookup('127.0.0.1', options, callback);
+  exports.handler = async ({ client, endpoint, action, parameters }) => {
+    const agent = new (endpoint.startsWith('https:') ? require('node:https') : require('node:http')).Agent({ lookup });
+    const request = new clients[client]({ endpoint, maxRetries: 0, httpOptions: { agent } })[action](parameters);
     const result = await request.promise().catch(({ message }) => ({ message }));
     return { ...result, host: request.httpRequest.endpoint.hostname };
   };`;
@@ -32,6 +34,7 @@ const EMULATOR = { AWS_ENDPOINT_URL: process.env.AWS_ENDPOINT_URL ?? '' };
 const OWN_KEY = { AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE' };
 const LIST_TABLES = { client: 'DynamoDB', action: 'listTables' };
 
+const aws = useAwsStandIn();
 const project = mkdtempSync(join(tmpdir(), 'sdk-v2-'));
 const assembly = join(project, 'cdk.out');
 
@@ -68,17 +71,16 @@ afterAll(() => {
   rmSync(project, { recursive: true });
 });
 
+/** The client's endpoint is the stand-in for AWS, unless the event has another. */
 async function call(variables: Readonly<Record<string, string>>, event: object, name = 'bundled'): Promise<unknown> {
-  let result: unknown;
-  await withCloudFormation(
-    assembly,
-    { lambda: { environment: { ...SEALED_NETWORK, ...variables } } },
-    async (local) => {
-      await local.deploy();
-      ({ payload: result } = await local.lambda.invoke(local.lambda.findFunction(name) ?? '', event));
-    },
-  );
-  return result;
+  const local = new LocalCloudFormation(assembly, { lambda: { environment: { ...NO_METADATA, ...variables } } });
+  try {
+    await local.deploy();
+    const arn = local.lambda.findFunction(name) ?? '';
+    return (await local.lambda.invoke(arn, { endpoint: aws.url, ...event })).payload;
+  } finally {
+    await local.close();
+  }
 }
 
 describe.each(['provided', 'bundled'])('a %s copy reaches the emulator', (name) => {
@@ -89,7 +91,7 @@ describe.each(['provided', 'bundled'])('a %s copy reaches the emulator', (name) 
     const event = { client: 'S3', action: 'putObject', parameters: { ...object, Body: 'content' } };
     const result = await call(EMULATOR, event, name);
 
-    expect(result).toMatchObject({ host: `${object.Bucket}.s3.amazonaws.com`, ETag: expect.any(String) });
+    expect(result).toMatchObject({ host: `${object.Bucket}.${STAND_IN_HOST}`, ETag: expect.any(String) });
     const { Body } = await s3.send(new GetObjectCommand(object));
     expect(await Body?.transformToString()).toBe('content');
   });
@@ -133,25 +135,27 @@ test("a call is rejected if its service's variable is no URL", async () => {
   const result = await call({ ...EMULATOR, AWS_ENDPOINT_URL_DYNAMODB: 'localhost:8000' }, LIST_TABLES);
 
   expect(result).toHaveProperty('message', expect.stringContaining(PROCESS_PHRASES.bypassedEmulator));
+  expect(aws.connections).toBe(0);
 });
 
 test("a client keeps an endpoint that is not AWS's", async () => {
-  await call(EMULATOR, { ...LIST_TABLES, options: { endpoint: getServerUrl() } });
+  await call(EMULATOR, { ...LIST_TABLES, endpoint: getServerUrl() });
 
   expect(paths).toEqual(['/']);
 });
 
 test.each([
-  ['a variable names its host', { ...EMULATOR, AWS_ENDPOINT_URL_1: 'https://dynamodb.us-east-1.amazonaws.com' }],
+  ['a variable names its host', { ...EMULATOR, AWS_ENDPOINT_URL_1: `https://${STAND_IN_HOST}` }],
   ['the function has no AWS_ENDPOINT_URL', {}],
 ])('a call with a key other than test goes to AWS if %s', async (_, variables) => {
-  const result = await call({ ...OWN_KEY, ...variables }, LIST_TABLES);
+  await call({ ...OWN_KEY, ...variables }, LIST_TABLES);
 
-  expect(result).toHaveProperty('message', `${STOPPED_BY_SEAL} dynamodb.us-east-1.amazonaws.com:443.`);
+  expect(aws.connections).toBe(1);
 });
 
 test("without AWS_ENDPOINT_URL, a call with the key test is rejected, despite its service's variable", async () => {
   const result = await call({ AWS_ENDPOINT_URL_DYNAMODB: getServerUrl() }, LIST_TABLES);
 
   expect(result).toHaveProperty('message', expect.stringContaining(PROCESS_PHRASES.noEmulator));
+  expect(aws.connections).toBe(0);
 });

@@ -37,7 +37,7 @@ beforeEach(async () => {
   aws.on('connection', () => (connections += 1));
   port = Number(new URL(`http://${formatAddress(aws)}`).port);
   url = `http://${HOST}:${port}`;
-  AWS_APIS.push({ host: /^localhost$/, ports: [port] });
+  AWS_APIS.push({ host: '^localhost$', ports: [port] });
 });
 
 afterEach(() => {

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { AWS_HOST, isAwsApi } from '../../../local/shared/aws-hosts';
+import { AWS_APIS, AWS_HOST, isAwsApi } from '../../../local/shared/aws-hosts';
 import { PROCESS_PHRASES } from '../../../local/shared/phrases';
 
 const ROOT = join(__dirname, '../../..');
@@ -35,7 +35,7 @@ test("a function's process with its own key and an emulator rejects the same nam
   const script = `JSON.stringify(${JSON.stringify(NAMES)}.map(([host, port]) => require(${file}).isRejected(host, port)))`;
   const env = {
     AWS_ENDPOINT_URL: 'http://127.0.0.1:1',
-    CUSTOM_RESOURCE_KIT_NETWORK: JSON.stringify({ routes: {}, awsHost: AWS_HOST }),
+    CUSTOM_RESOURCE_KIT_NETWORK: JSON.stringify({ routes: {}, awsApis: AWS_APIS }),
     CUSTOM_RESOURCE_KIT_PHRASES: JSON.stringify(PROCESS_PHRASES),
   };
 

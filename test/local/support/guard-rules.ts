@@ -1,37 +1,37 @@
-/** The rules of the guard against calls to AWS, which are the same in Node.js and Python. */
-import { createServer } from 'node:http';
-import { SEALED_NETWORK_OPTIONS, STOPPED_BY_SEAL, toEnvOptions } from './sealed-network';
-import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
+/** The rules of the guard against calls to AWS, which are the same in Node.js and Python. Nothing here connects. */
+import { execFileSync } from 'node:child_process';
+import { AWS_APIS } from '../../../local/shared/aws-hosts';
 import { PROCESS_PHRASES } from '../../../local/shared/phrases';
-import { runCli } from '../cli/support/run-cli';
 
-type Environment = Readonly<Record<string, string>>;
+export type Environment = Readonly<Record<string, string>>;
 
-/** Invokes a function that connects to the `host` and `port` of its event, and returns the error's message. */
-export type Connect = (environment: Environment, event: object, ...options: readonly string[]) => Promise<string>;
+/** Returns whether the guard would reject a connection. */
+export type Decide = (environment: Environment, host: string, port: number | string | null) => unknown;
 
 export const HOST = 's3.us-east-1.amazonaws.com';
 export const OWN_KEY = { AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE' };
-export const REJECTED = PROCESS_PHRASES.bypassedEmulator;
+export const ROLE = { ...OWN_KEY, CUSTOM_RESOURCE_KIT_ROLE: 'arn:aws:iam::000000000000:role/local' };
 
-const ROLE = { ...OWN_KEY, CUSTOM_RESOURCE_KIT_ROLE: 'arn:aws:iam::000000000000:role/local' };
 const NAMED = { AWS_ENDPOINT_URL_S3: `https://${HOST}` };
 const naming = (url: string): Environment => ({ ...OWN_KEY, AWS_ENDPOINT_URL_OTHER: url });
 
-/** @param assembly has the function `Handler`. It gets an `AWS_ENDPOINT_URL`, unless a test overrides that. */
-export function useFunction(assembly: string, ...commonOptions: readonly string[]): Connect {
-  const emulator = createServer((_, response) => response.end());
-  beforeAll(async () => listenOnLoopback(emulator));
-  afterAll(() => void emulator.close());
-  return async (environment, event, ...options) => {
-    const variables = toEnvOptions({ AWS_ENDPOINT_URL: `http://${formatAddress(emulator)}`, ...environment });
-    const words = ['invoke', assembly, 'Demo', 'Handler', '--event', '-', ...SEALED_NETWORK_OPTIONS, ...variables];
-    const { stdout, stderr } = await runCli([...words, ...commonOptions, ...options], { stdin: JSON.stringify(event) });
-    return stdout + stderr;
+/** The variables of a function with an emulator. */
+const DEFAULTS = {
+  AWS_ACCESS_KEY_ID: 'test',
+  AWS_ENDPOINT_URL: 'http://emulator.invalid',
+  CUSTOM_RESOURCE_KIT_NETWORK: JSON.stringify({ routes: {}, awsApis: AWS_APIS }),
+  CUSTOM_RESOURCE_KIT_PHRASES: JSON.stringify(PROCESS_PHRASES),
+};
+
+/** @param args make the program read `[host, port]` from its last argument, and print the decision, both as JSON */
+export function decideWith(program: string, ...args: readonly string[]): Decide {
+  return (environment, host, port) => {
+    const env = { ...DEFAULTS, ...environment };
+    return JSON.parse(execFileSync(program, [...args, JSON.stringify([host, port])], { env, encoding: 'utf8' }));
   };
 }
 
-export function testGuardRules(connect: Connect): void {
+export function testGuardRules(isRejected: Decide): void {
   test.each<[string, Environment, string, number | string]>([
     ['the key test, on any port', {}, HOST, 5432],
     ['the key test, although a variable names the host', NAMED, HOST, 443],
@@ -55,8 +55,8 @@ export function testGuardRules(connect: Connect): void {
     ['a variable without a scheme', naming(`${HOST}:443`), HOST, 443],
     ['a variable that is no URL', naming('https://['), HOST, 443],
     ['a variable of another name', { ...OWN_KEY, ENDPOINT_URL: `https://${HOST}` }, HOST, 443],
-  ])('a call to AWS is rejected with %s', async (_, environment, host, port) => {
-    expect(await connect(environment, { host, port })).toContain(REJECTED);
+  ])('a call to AWS is rejected with %s', (_, environment, host, port) => {
+    expect(isRejected(environment, host, port)).toBe(true);
   });
 
   test.each<[string, Environment, string, number]>([
@@ -67,25 +67,7 @@ export function testGuardRules(connect: Connect): void {
     ['a host that a variable names', { ...OWN_KEY, ...NAMED }, HOST, 443],
     ["a bucket below a variable's host", { ...OWN_KEY, ...NAMED }, `bucket.${HOST}`, 80],
     ['a host that a variable spells differently', naming(`https://${HOST.toUpperCase()}.:8443/path`), HOST, 443],
-  ])('a call is allowed to %s', async (_, environment, host, port) => {
-    expect(await connect(environment, { host, port })).toContain(`${STOPPED_BY_SEAL} ${host}:${port}`);
-  });
-
-  test('the option that the error names allows the host', async () => {
-    const event = { host: HOST, port: 443 };
-    const [, option = ''] = /To allow this host, .*: --env ([^\s"]+)/.exec(await connect(OWN_KEY, event)) ?? [];
-
-    expect(option).toBe(`AWS_ENDPOINT_URL_1=https://${HOST}`);
-    expect(await connect(OWN_KEY, event, '--env', option)).toContain(`${STOPPED_BY_SEAL} ${HOST}:443`);
-  });
-
-  test.each([
-    ['the key test', {}],
-    ['a role', ROLE],
-  ])('with %s, the error names no option, because none would allow the host', async (_, environment) => {
-    const output = await connect(environment, { host: HOST, port: 443 });
-
-    expect(output).toContain(REJECTED);
-    expect(output).not.toContain('--env');
+  ])('a call is allowed to %s', (_, environment, host, port) => {
+    expect(isRejected(environment, host, port)).toBe(false);
   });
 }

@@ -1,8 +1,10 @@
 /** A response from Python to CloudFormation's real host name reaches the local store, whichever client sends it. */
 import { PYTHON } from './support';
 import { LocalCloudFormation } from '../../../local';
+import { NO_METADATA, useAwsStandIn } from '../../local/support/aws-stand-in';
 import { oneResource } from '../../local/support/one-resource';
-import { EXPECT_SEAL, SEALED_NETWORK } from '../../local/support/sealed-network';
+
+const aws = useAwsStandIn();
 
 const RESPONSE = `
     url = event["ResponseURL"]
@@ -75,17 +77,17 @@ def work(event, context):
 });
 
 test('without an emulator, boto3 fails immediately and the error explains why', async () => {
-  const code = `${EXPECT_SEAL.python}
-import boto3
+  const code = `import boto3
 def handler(event, context):
-    boto3.client("s3").list_buckets()`;
+    boto3.client("s3", endpoint_url="${aws.url}").list_buckets()`;
   const cloudFormation = new LocalCloudFormation(oneResource(code, { Runtime: 'python3.13' }), {
-    lambda: { python: PYTHON, environment: SEALED_NETWORK, retryDelaysMs: [0] },
+    lambda: { python: PYTHON, environment: NO_METADATA, retryDelaysMs: [0] },
   });
   try {
     expect((await cloudFormation.deploy()).reason).toMatch(
-      /The function called s3\.\S+, but no emulator is configured\. Pass --endpoint URL/,
+      /The function called localhost, but no emulator is configured\. Pass --endpoint URL/,
     );
+    expect(aws.connections).toBe(0);
   } finally {
     await cloudFormation.close();
   }

@@ -1,14 +1,37 @@
 /** A function in Python does not call AWS by accident. */
+import { join } from 'node:path';
 import { PYTHON } from './support';
-import { HOST, OWN_KEY, REJECTED, testGuardRules, useFunction } from '../../local/support/guard-rules';
+import { useAwsStandIn } from '../../local/support/aws-stand-in';
+import { decideWith, HOST, OWN_KEY, testGuardRules } from '../../local/support/guard-rules';
+import { REJECTED, testGuardWiring, useFunction } from '../../local/support/guard-wiring';
 import { oneResource } from '../../local/support/one-resource';
-import { EXPECT_SEAL, STOPPED_BY_SEAL } from '../../local/support/sealed-network';
 
-const code = `${EXPECT_SEAL.python}
-import socket
+describe('the decision', () => {
+  const script = `import json, runpy, sys
+guard = runpy.run_path(${JSON.stringify(join(__dirname, '../../../local/lambda/runtimes/python/network.py'))})
+try:
+    guard["reject_call_to_aws"](*json.loads(sys.argv[-1]))
+    print("false")
+except RuntimeError:
+    print("true")`;
+  const isRejected = decideWith(PYTHON, '-c', script);
+
+  testGuardRules(isRejected);
+
+  test.each(['http', 'https', 'www', '0443'])('a call to AWS is rejected with %s as its port', (port) => {
+    expect(isRejected(OWN_KEY, HOST, port)).toBe(true);
+  });
+
+  test('with another key, a host of AWS can be resolved without a port', () => {
+    expect(isRejected(OWN_KEY, HOST, null)).toBe(false);
+  });
+});
+
+describe('a running function', () => {
+  const code = `import socket
 
 CALLS = {
-    "create_connection": lambda host, port: socket.create_connection((host, port)),
+    "create_connection": lambda host, port: socket.create_connection((host, port)).recv(1).decode(),
     "connect": lambda host, port: socket.socket().connect((host, port)),
     "connect_ex": lambda host, port: socket.socket().connect_ex((host, port)),
     "getaddrinfo with bytes": lambda host, port: socket.getaddrinfo(host.encode(), str(port).encode()),
@@ -16,21 +39,16 @@ CALLS = {
 
 def handler(event, context):
     try:
-        CALLS[event.get("call", "create_connection")](event["host"], event["port"])
+        return CALLS[event.get("call", "create_connection")](event["host"], event["port"])
     except RuntimeError as error:
         return str(error)`;
-const connect = useFunction(oneResource(code, { Runtime: 'python3.13' }), '--python', PYTHON);
+  const aws = useAwsStandIn();
+  const connect = useFunction(aws, oneResource(code, { Runtime: 'python3.13' }), '--python', PYTHON);
 
-testGuardRules(connect);
+  testGuardWiring(aws, connect);
 
-test.each(['http', 'https'])('a call to AWS is rejected with the service name %s as its port', async (port) => {
-  expect(await connect(OWN_KEY, { host: HOST, port })).toContain(REJECTED);
-});
-
-test.each(['connect', 'connect_ex', 'getaddrinfo with bytes'])('a call to AWS is rejected in %s', async (call) => {
-  expect(await connect(OWN_KEY, { call, host: HOST, port: 443 })).toContain(REJECTED);
-});
-
-test('with another key, a host of AWS can be resolved without a port', async () => {
-  expect(await connect(OWN_KEY, { host: HOST, port: null })).toContain(STOPPED_BY_SEAL);
+  test.each(['connect', 'connect_ex', 'getaddrinfo with bytes'])('a call to AWS is rejected in %s', async (call) => {
+    expect(await connect(OWN_KEY, { call })).toContain(REJECTED);
+    expect(aws.connections).toBe(0);
+  });
 });

@@ -8,17 +8,11 @@
 const { Socket } = require('node:net');
 const tls = require('node:tls');
 
-const { routes, certificate, awsHost } = JSON.parse(process.env.CUSTOM_RESOURCE_KIT_NETWORK);
+const { routes, certificate, awsApis } = JSON.parse(process.env.CUSTOM_RESOURCE_KIT_NETWORK);
 const { noEmulator, bypassedEmulator } = JSON.parse(process.env.CUSTOM_RESOURCE_KIT_PHRASES);
 
 /** Linux abandons a connection attempt after six retransmissions, which takes 127 seconds. */
 const CONNECT_TIMEOUT_MS = 127_000;
-
-/** See local/shared/aws-hosts.ts. */
-const AWS_HOST = new RegExp(awsHost);
-
-/** AWS's APIs use these ports. Others belong to servers such as a database, which the user has named on purpose. */
-const WEB_PORTS = [80, 443];
 
 const { connect } = Socket.prototype;
 Socket.prototype.connect = function (...given) {
@@ -56,7 +50,7 @@ Socket.prototype.connect = function (...given) {
 };
 
 /**
- * The guard against calls to AWS. The first row that fits applies:
+ * The guard against calls to AWS. local/shared/aws-hosts.ts has the hosts and ports. The first row that fits applies:
  *
  * | case                                                         | the connection is |
  * |--------------------------------------------------------------|-------------------|
@@ -68,10 +62,11 @@ Socket.prototype.connect = function (...given) {
  */
 function isRejected(host, port) {
   const name = normalizeHost(host);
-  if (`${host}:${port}` in routes || !AWS_HOST.test(name)) return false;
+  const api = awsApis.find((candidate) => new RegExp(candidate.host).test(name));
+  if (`${host}:${port}` in routes || api === undefined) return false;
   if (hasLocalKey()) return true;
   // The AWS SDKs ignore an empty variable, too.
-  if (!process.env.AWS_ENDPOINT_URL || !WEB_PORTS.includes(Number(port))) return false;
+  if (!process.env.AWS_ENDPOINT_URL || !api.ports.includes(Number(port))) return false;
   return !listEndpointHosts().some((allowed) => name === allowed || name.endsWith(`.${allowed}`));
 }
 

@@ -19,8 +19,8 @@ from urllib.parse import urlsplit
 # Linux abandons a connection attempt after six retransmissions, which takes 127 seconds.
 CONNECT_TIMEOUT_SECONDS = 127
 
-# Ports 80 and 443. `getaddrinfo` also takes their service names.
-WEB_PORT = re.compile(r"0*(80|443)|https?|www")
+# `getaddrinfo` also takes the name of a service as its port.
+SERVICE_PORTS = {"http": "80", "www": "80", "https": "443"}
 
 phrases = json.loads(os.environ["CUSTOM_RESOURCE_KIT_PHRASES"])
 network = json.loads(os.environ["CUSTOM_RESOURCE_KIT_NETWORK"])
@@ -40,12 +40,14 @@ def reject_call_to_aws(host: object, port: object) -> None:
 
 
 def is_rejected(host: str, port: str) -> bool:
-    if not re.search(network["awsHost"], host):
+    api = next((api for api in network["awsApis"] if re.search(api["host"], host)), None)
+    if api is None:
         return False
     if has_local_key():
         return True
+    number = SERVICE_PORTS.get(port, port.lstrip("0"))
     # The AWS SDKs ignore an empty variable, too.
-    if not os.environ.get("AWS_ENDPOINT_URL") or not WEB_PORT.fullmatch(port):
+    if not os.environ.get("AWS_ENDPOINT_URL") or number not in map(str, api["ports"]):
         return False
     return not any(host == allowed or host.endswith(f".{allowed}") for allowed in list_endpoint_hosts())
 

@@ -9,8 +9,8 @@ import { LambdaSubscription } from 'aws-cdk-lib/aws-sns-subscriptions';
 import { Provider } from 'aws-cdk-lib/custom-resources';
 import { RelayProvider } from '../../../../../src';
 import { skipAllBut } from '../../../check/support/run';
+import { STAND_IN_HOST, useAwsStandIn } from '../../../support/aws-stand-in';
 import { writeAssembly } from '../../../support/mini-assembly';
-import { EXPECT_SEAL, SEALED_NETWORK_OPTIONS } from '../../../support/sealed-network';
 import { writeFiles } from '../../handler-file/write-files';
 import { runCli } from '../../support/run-cli';
 
@@ -21,6 +21,8 @@ const RESPOND = `exports.handler = (event, context) => {
 const NODE = { Runtime: 'nodejs22.x', Handler: 'index.handler', Code: { ZipFile: RESPOND } };
 const ASSET = { Handler: 'bootstrap', Code: { S3Bucket: 'assets', S3Key: 'code.zip' } };
 const FEW_RULES = Object.keys(skipAllBut() ?? {}).flatMap((rule) => ['--skip', `${rule}=to save time`]);
+
+const aws = useAwsStandIn();
 
 const aFunction = (Properties: object) => ({ Type: 'AWS::Lambda::Function', Properties });
 const aResource = (ServiceToken: unknown) => ({ Type: 'Custom::Thing', Properties: { ServiceToken } });
@@ -129,13 +131,14 @@ test('a handler file finds the cfn-response beside it', async () => {
 });
 
 test('a handler that calls AWS without --endpoint has no verdict', async () => {
-  const code = `${EXPECT_SEAL.node}
-    exports.onEvent = () => new Promise((_, reject) => require('net').connect(443, 'sts.amazonaws.com').on('error', reject));`;
+  const code = `exports.onEvent = () =>
+    new Promise((_, reject) => require('net').connect(${aws.port}, '${STAND_IN_HOST}').on('error', reject).on('close', reject));`;
   const file = writeFiles({ 'index.js': code });
 
-  const result = await runCli(['check', file, ...FEW_RULES, ...SEALED_NETWORK_OPTIONS]);
+  const result = await runCli(['check', file, ...FEW_RULES]);
 
   expect([result.code, result.stdout]).toEqual([2, expect.stringContaining('Pass --endpoint URL')]);
+  expect(aws.connections).toBe(0);
 });
 
 test('a handler that asks the local Lambda for an unknown function without --endpoint has no verdict', async () => {

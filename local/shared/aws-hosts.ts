@@ -10,7 +10,7 @@ const NO_FUNCTION_URL = String.raw`^(?!.*\.lambda-url\.[a-z0-9-]+\.on\.aws$)`;
 /** @see https://docs.aws.amazon.com/general/latest/gr/rande.html */
 const AWS_DOMAIN = String.raw`.*\.(amazonaws\.(com|com\.cn|eu)|api\.amazonwebservices\.(com\.cn|eu)|(api|on)\.aws)$`;
 
-/** Matches a name in lower case, in JavaScript and in Python. testing.py in the Python module has a copy. */
+/** Matches a name in lower case, in JavaScript and in Python. _aws_guard.py in the Python module has a copy. */
 export const AWS_HOST = `${NO_FUNCTION_URL}${AWS_DOMAIN}`;
 
 /** AWS's APIs use ports 80 and 443. Others belong to servers such as a database, which the user has named on purpose. */

@@ -45,7 +45,7 @@ test("a function's process with its own key and an emulator rejects the same nam
 });
 
 test('the Python module has the same pattern', () => {
-  const source = readFileSync(join(ROOT, 'python/custom_resource_kit/testing.py'), 'utf8');
+  const source = readFileSync(join(ROOT, 'python/custom_resource_kit/_aws_guard.py'), 'utf8');
   const [, literals = ''] = /^_AWS_HOST = \(\n(.*?)^\)/ms.exec(source) ?? [];
 
   expect([...literals.matchAll(/r"(.*)"/g)].map(([, part]) => part).join('')).toBe(AWS_HOST);

@@ -35,7 +35,7 @@ original_connect = socket.socket.connect
 def reject_call_to_aws(host: object, port: object) -> None:
     name = normalize_name(host)
     if is_rejected(name, normalize_name(port)):
-        # The AWS SDK would hide the message of an OSError, and retry.
+        # The AWS SDK would hide the message of an OSError.
         raise RuntimeError(describe_rejection(name))
 
 

@@ -10,7 +10,7 @@ from multiprocessing.pool import ThreadPool
 from threading import Thread
 
 import pytest
-from custom_resource_kit import Handler, testing
+from custom_resource_kit import Handler, _aws_guard
 from custom_resource_kit.testing import LocalResource
 
 HOST = "127.0.0.1"
@@ -45,8 +45,8 @@ def other() -> Iterator[Server]:
 @pytest.fixture
 def aws(monkeypatch: pytest.MonkeyPatch) -> Iterator[Server]:
     for server in serve():
-        monkeypatch.setattr(testing, "_AWS_HOST", rf"{testing._AWS_HOST}|^127\.0\.0\.1$")
-        monkeypatch.setattr(testing, "_AWS_PORTS", {*testing._AWS_PORTS, str(server.server_port)})
+        monkeypatch.setattr(_aws_guard, "_AWS_HOST", rf"{_aws_guard._AWS_HOST}|^127\.0\.0\.1$")
+        monkeypatch.setattr(_aws_guard, "_AWS_PORTS", {*_aws_guard._AWS_PORTS, str(server.server_port)})
         yield server
 
 
@@ -107,7 +107,7 @@ def hide(server: Server) -> None:
     ],
 )
 def test_the_rule_for_hosts(host: str, port: object, is_api: bool) -> None:
-    assert testing._is_aws_api(host, port) is is_api
+    assert _aws_guard._is_aws_api(host, port) is is_api
 
 
 @pytest.mark.parametrize("call", [get, connect, get_in_thread, get_in_pool, retry, hide])

@@ -13,7 +13,18 @@ from custom_resource_kit import Handler, ReadResult
 from custom_resource_kit.testing import LocalResource
 from defined import add, read_properties, receive
 from moto import mock_aws
-from pydantic import AliasPath, BaseModel, BeforeValidator, Field, Json, RootModel, Secret, SecretBytes, SecretStr, create_model
+from pydantic import (
+    AliasPath,
+    BaseModel,
+    BeforeValidator,
+    Field,
+    Json,
+    RootModel,
+    Secret,
+    SecretBytes,
+    SecretStr,
+    create_model,
+)
 from typing_extensions import NotRequired, TypeAliasType, TypedDict
 
 PLAIN = "hunter2"

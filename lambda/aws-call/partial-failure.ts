@@ -33,7 +33,7 @@ const CHANGE_ADVICE =
   'The rest of the call may have taken effect. To accept this, add its code to ignoreErrorCodesMatching, or give the ' +
   'call an expect, which may be empty.';
 
-/** A stack in `DELETE_FAILED` cannot be updated, so an edit of the call is no remedy. */
+/** A stack whose deletion has failed cannot be updated, so an edit of the call is no remedy. */
 const DELETE_ADVICE =
   'Remove the cause, and delete again. To keep the thing, run aws cloudformation delete-stack with --retain-resources.';
 

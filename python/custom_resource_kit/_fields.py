@@ -53,8 +53,8 @@ def list_fields(hint: Any, config: Config = None) -> list[Field]:
 
 def _read_field(kind: Any, name: str, hint: Any, config: Config) -> Field:
     if is_model(kind):
-        info = kind.model_fields[name]
-        return _describe(name, info.rebuild_annotation(), info.is_required(), [info], kind.model_config)
+        own = kind.model_fields[name]
+        return _describe(name, own.rebuild_annotation(), own.is_required(), [own], kind.model_config)
 
     qualifiers = []
     while qualifier := find_qualifier(hint):
@@ -62,9 +62,9 @@ def _read_field(kind: Any, name: str, hint: Any, config: Config) -> Field:
         [hint] = typing.get_args(hint)
 
     declared = getattr(kind, "__dataclass_fields__", {}).get(name)
+    info = None if declared is None or find_default(declared) is declared else declared.default
     if declared is not None:
-        # pydantic's `Field` may be the default.
-        is_required = declared.default is declared.default_factory or getattr(declared.default, "is_required", bool)()
+        is_required = declared.default is declared.default_factory if info is None else info.is_required()
     elif is_named_tuple(kind):
         is_required = name not in kind._field_defaults
     else:
@@ -72,7 +72,7 @@ def _read_field(kind: Any, name: str, hint: Any, config: Config) -> Field:
         is_required = "Required" in qualifiers or ("NotRequired" not in qualifiers and name in kind.__required_keys__)
 
     # Outside a model, pydantic's `Field` is the default, or an argument of `Annotated`.
-    return _describe(name, hint, is_required, [getattr(declared, "default", None), *unwrap(hint)[1]], config)
+    return _describe(name, hint, is_required, [info, *unwrap(hint)[1]], config)
 
 
 def _describe(name: str, hint: Any, is_required: bool, infos: list[Any], config: Config) -> Field:

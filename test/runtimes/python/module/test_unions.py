@@ -299,6 +299,31 @@ def test_an_outdated_pydantic_dataclass_has_the_defaults_of_its_fields() -> None
     assert delete(kind, {}).force is False
 
 
+@pytest.mark.parametrize("outer", [a_dataclass, a_model])
+def test_a_default_is_not_taken_for_a_field_of_pydantic(outer: Any) -> None:
+    members = [("is_required", bool), ("discriminator", str), ("validation_alias", str)]
+    policy = dataclasses.make_dataclass("Policy", members, frozen=True)
+    site = a_dataclass("Site", policy=(policy, policy(True, "a", "a")))
+    given = {"isRequired": False, "discriminator": "b", "validationAlias": "b"}
+
+    assert parse(outer("Properties", site=(site,)), {"site": {"policy": given}}).site == site(policy(False, "b", "b"))
+
+
+@pytest.mark.filterwarnings("ignore:Pydantic V1 style")
+def test_an_outdated_nested_model_runs_its_deprecated_and_its_after_validators() -> None:
+    class Site(BaseModel):
+        host: str
+        new: str
+        lower = pydantic.validator("host")(lambda host: host.lower())
+
+        @pydantic.model_validator(mode="after")
+        def add_domain(self) -> "Site":
+            self.host += ".example"
+            return self
+
+    assert delete(a_model("Properties", site=(Site,)), {"site": {"host": "DB"}}).site.host == "db.example"
+
+
 def test_a_type_variable_may_default_to_another() -> None:
     second = typing_extensions.TypeVar("second", default=T)
     pair = dataclasses.make_dataclass("Pair", [("first", T), ("second", second)], bases=())

@@ -13,6 +13,7 @@
  * | is FAILED, with another ID       | sends the Delete for that ID, and looks afterwards |
  */
 import { Change, listChanges } from './changes';
+import { RESERVED_PROPERTIES } from '../../../src/wire';
 import { Outcome } from '../../cloudformation/resources/resource-provider';
 import { isList, isObject, toMembers, Value, ValueObject } from '../../cloudformation/template/value';
 import { FAILED_STEP } from '../../shared/phrases';
@@ -21,9 +22,6 @@ import { play, Scenario } from '../play/scenario';
 import { Survey } from '../play/survey';
 
 const INVALID = { Invalid: 'sent by the check' };
-
-/** They are for CloudFormation and the runtime. */
-const RESERVED = ['ServiceToken', 'ServiceTimeout', 'PropertyTypes'];
 
 const FIX = "With FAILED, respond to an Update with the request's physical ID.";
 
@@ -98,7 +96,7 @@ async function sendUpdate({ subject }: Survey, thing: Thing, from: ValueObject, 
 }
 
 function invalidateChanges(from: ValueObject, to: ValueObject): ValueObject {
-  const reserved = Object.entries(to).filter(([name]) => RESERVED.includes(name));
+  const reserved = Object.entries(to).filter(([name]) => RESERVED_PROPERTIES.some((one) => one === name));
   return { ...toMembers(invalidate(from, to)), ...Object.fromEntries(reserved) };
 }
 

@@ -152,6 +152,33 @@ test.each(Object.entries({ ...ADOPTED, ...REJECTED }))('only its own stack gets 
   succeeded(await openStack('Other').deploy());
 });
 
+test.each([
+  ['AWS::Logs::LogGroup', 'LogGroupName', 'logs', 'Logs_20140328.DeleteLogGroup', 'logGroupName'],
+  [
+    'AWS::ECR::Repository',
+    'RepositoryName',
+    'ecr',
+    'AmazonEC2ContainerRegistry_V20150921.DeleteRepository',
+    'repositoryName',
+  ],
+  ['AWS::Kinesis::Stream', 'Name', 'kinesis', 'Kinesis_20131202.DeleteStream', 'StreamName'],
+])('a retained %s that is deleted by hand is created again', async (type, property, service, action, parameter) => {
+  const name = `${NAME}-gone`;
+  const properties = { [property]: name };
+  const find = async () => findTakenName(client, 'us-east-1', { type, properties });
+  const cloudFormation = open(
+    anApp(`Gone${service}`, { It: { Type: type, Properties: properties, DeletionPolicy: 'Retain' } }),
+  );
+  await cloudFormation.deploy();
+  await cloudFormation.destroy();
+  await client.ask(service, 'us-east-1', action, { [parameter]: name });
+  expect(await find()).toBeUndefined();
+
+  succeeded(await cloudFormation.deploy());
+
+  expect(await find()).toBe(name);
+});
+
 describe('a table', () => {
   const aTable = (TableName: string, more = {}) => ({
     It: { Type: 'AWS::DynamoDB::Table', Properties: { TableName, ...KEYS }, ...more },

@@ -213,14 +213,15 @@ export function identify(resource: Declaration | undefined): string | undefined 
   return JSON.stringify([resource.Type, name, lookUp.locate?.(name, resource.Properties)]);
 }
 
-/** Whether the emulator itself reports that a name does not exist. A list that lacks it may be incomplete. */
+/** Whether the emulator itself reports that a name does not exist. A list with others may be incomplete. */
 export async function isReportedMissing(emulator: Emulator, region: string, resource: Declaration): Promise<boolean> {
   const lookUp = LOOK_UPS[resource.Type];
   const name = lookUp && resource.Properties[lookUp.property];
   if (lookUp === undefined || typeof name !== 'string') return false;
 
   const response = await lookUp.ask(emulator, region, name, resource.Properties);
-  return ERROR.test(response) && /NotFound|NoSuch|NotExist|NonExistent/.test(response);
+  const isEmptyList = /^\{"\w+":\[\]\}$/.test(response);
+  return isEmptyList || (ERROR.test(response) && /NotFound|NoSuch|NotExist|NonExistent/.test(response));
 }
 
 /** What precedes the name in a response, if a quote or a tag is not exact enough. */

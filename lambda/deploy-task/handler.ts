@@ -7,7 +7,7 @@ import type { SentTask } from '../../src/wire/deploy-task';
 import type { LambdaHandler } from '../runtime';
 import { defineReadyMade, type ReadyMadeMethods } from '../runtime/ready-made';
 import type { Clock } from '../shared/clock';
-import { isRollbackPhase, readRootPhaseOfDelete, type StackPhase } from '../shared/stack-phase';
+import { isRollbackPhase, readRootPhaseOfDelete, readStackPhase, type StackPhase } from '../shared/stack-phase';
 
 /** The phases in which a stack deletes all of its resources. In any other, a Delete may be that of a rename. */
 const DESTROYING: readonly StackPhase[] = ['deleting', 'rolling-back-creation'];
@@ -42,7 +42,7 @@ export function createDeployTaskHandler(clock: Clock): LambdaHandler {
       const run = new Run(task, request, clock);
       const update = { owner, physicalId, task, before };
       const plan = planRun(update);
-      const isRollback = plan.endsWith('rollback') && isRollbackPhase(await run.readStackPhase());
+      const isRollback = plan.endsWith('rollback') && isRollbackPhase(await run.deployment.queryStack(readStackPhase));
       // A new ID in a rollback would cause a Delete for the old one.
       const physicalResourceId = isRollback ? choosePhysicalId(owner, task, physicalId) : chooseIdAfterUpdate(update);
       const runs = plan === 'run' || plan === (isRollback ? 'run-if-rollback' : 'run-unless-rollback');
@@ -56,7 +56,7 @@ export function createDeployTaskHandler(clock: Clock): LambdaHandler {
       if (request.properties.runs !== 'destroy') return abandon(parseEarlierTask(request.properties), request);
       const run = new Run(parseTask(request.properties), request, clock);
       // A nested stack is also deleted when it is renamed, after its successor has run the main job.
-      const phase = await run.queryStack(readRootPhaseOfDelete);
+      const phase = await run.deployment.queryStack(readRootPhaseOfDelete);
       if (phase === 'stale') throw new Error(describeStaleStatus(request.logicalResourceId));
       if (DESTROYING.includes(phase)) return run.start();
       return request.log.warn('onDestroy does not run, because the stack is not being deleted.');

@@ -1,6 +1,7 @@
 /** Starts a job, watches it and stops it, in any service. */
 import { createBuildJob } from './build';
 import { createContainerJob } from './container';
+import { Deployment } from './deployment';
 import { createExecutionJob } from './execution';
 import { expectNewCode } from './functions';
 import type { Job, JobState } from './job';
@@ -16,15 +17,6 @@ import { isThrottled } from '../shared/aws/errors';
 import type { Clock } from '../shared/clock';
 import { PROPAGATION_MS, readStatus } from '../shared/denied';
 import { formatDuration, formatError, joinSentences } from '../shared/reason';
-import {
-  createStackQuery,
-  isRollbackPhase,
-  preferLocalStacks,
-  readRootPhaseOfDelete,
-  readStackPhase,
-  type StackPhase,
-  type StackQuery,
-} from '../shared/stack-phase';
 
 /** What a run needs from the request. */
 export interface RunRequest {
@@ -80,6 +72,7 @@ const STOP_PAUSE_MS = 3_000;
 const RESERVE_MS = 5_000;
 
 export class Run {
+  readonly deployment: Deployment;
   readonly #runId: string;
   #loadedJob: Job | undefined;
 
@@ -88,15 +81,12 @@ export class Run {
     private readonly request: RunRequest,
     private readonly clock: Clock,
   ) {
+    this.deployment = new Deployment(task, request, clock);
     this.#runId = computeRunId(request.owner, task);
   }
 
   get #job(): Job {
     return (this.#loadedJob ??= createJob(this.task, this.request.log));
-  }
-
-  get #stackQuery(): StackQuery {
-    return preferLocalStacks(createStackQuery(this.request, this.clock));
   }
 
   get #elapsedMs(): number {
@@ -123,12 +113,12 @@ export class Run {
 
     try {
       const checkedAt = this.clock.now();
-      await expectNewCode(this.task, this.#stackQuery);
+      await expectNewCode(this.task, this.deployment.stackQuery);
       hasWaited ||= this.clock.now() - checkedAt > NOTICEABLE_WAIT_MS;
 
       const job = await retryWhileDenied(async () => {
         // A rollback that has begun in the meantime has found no job to stop.
-        if (hasWaited && (await this.#isCancelled())) throw new Error('Its deployment was cancelled.');
+        if (hasWaited && (await this.deployment.isCancelled())) throw new Error('Its deployment was cancelled.');
         hasWaited = true;
         return this.#job.start(this.#runId, token);
       });
@@ -211,21 +201,6 @@ export class Run {
     }
   }
 
-  /** Asks CloudFormation, because a request does not show what the stack is doing. */
-  async readStackPhase(): Promise<StackPhase> {
-    return this.queryStack(readStackPhase);
-  }
-
-  async queryStack<T>(read: (query: StackQuery) => Promise<T>): Promise<T> {
-    try {
-      return await read(this.#stackQuery);
-    } catch (cause) {
-      const fix =
-        'The function needs cloudformation:DescribeStacks, and in a VPC a NAT gateway or an endpoint for CloudFormation';
-      throw new Error(`The job was not started, because the stack's status cannot be read. ${fix}`, { cause });
-    }
-  }
-
   /**
    * A rollback cannot get an `expect`, and may run a job whose result an earlier version has accepted.
    *
@@ -238,30 +213,9 @@ export class Run {
     if (suspicion === undefined) return false;
 
     const { sign, isFailure } = suspicion;
-    if (isFailure && !(await this.#runsInRollback())) throw new Error(describeFailure(sign, this.request));
+    if (isFailure && !(await this.deployment.runsJobInRollback())) throw new Error(describeFailure(sign, this.request));
     log.warn(`${logicalResourceId}: ${this.#job.name} ${describeDoubt(sign)}`, { link });
     return isFailure;
-  }
-
-  /** Whether the job is meant to run in a rollback or a deletion. */
-  get #mayUndo(): boolean {
-    const { requestType } = this.request;
-    return requestType === 'Delete' || (requestType === 'Update' && this.task.runOnRollback === true);
-  }
-
-  /** Returns false if that is unknown. A nested stack is deleted when the creation of its root is rolled back. */
-  async #runsInRollback(): Promise<boolean> {
-    if (!this.#mayUndo) return false;
-    const read = this.request.requestType === 'Delete' ? readRootPhaseOfDelete : readStackPhase;
-    const phase = await this.queryStack(read).catch(() => undefined);
-    return phase !== undefined && phase !== 'stale' && isRollbackPhase(phase);
-  }
-
-  /** Returns false if that is unknown, or if the job may be meant to run in a rollback or a deletion. */
-  async #isCancelled(): Promise<boolean> {
-    if (this.#mayUndo) return false;
-    const phase = await this.readStackPhase().catch(() => undefined);
-    return phase !== undefined && phase !== 'deploying' && phase !== 'paused';
   }
 
   /**

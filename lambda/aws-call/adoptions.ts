@@ -15,7 +15,7 @@
  * without it, which would fail that rollback. After an update, CloudFormation only skips such resources
  * (https://repost.aws/knowledge-center/cloudformation-stack-cleanup-stuck).
  */
-import { listFailedEntries } from './failed-entries';
+import { listFailedEntries, takesEntries } from './failed-entries';
 import type { Run } from './send';
 import { deletesById, findCreation } from './update/change';
 import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
@@ -48,7 +48,8 @@ export class Adoptions {
     const creation = findCreation(calls);
     if (creation === undefined || calls.delete === undefined || isSurelyOwn(calls, creation)) return false;
 
-    const mayAdopt = creation.ignoreErrorCodesMatching !== undefined || creation.expect?.length === 0;
+    const acceptsEntries = creation.expect !== undefined && (creation.expect.length === 0 || takesEntries(creation));
+    const mayAdopt = creation.ignoreErrorCodesMatching !== undefined || acceptsEntries;
     const origin = this.#origins.get(toKey(request, request.physicalResourceId)) ?? (mayAdopt ? 'unknown' : 'created');
     if (origin === 'created') return false;
 

@@ -4,6 +4,7 @@
  */
 import { listLeaves } from './update/change';
 import { isLookup, type SentCall } from '../../src/wire/aws-call';
+import { isEmpty } from '../shared/aws/expect';
 import { findFields } from '../shared/aws/fields';
 import { TOO_LARGE } from '../shared/aws/response';
 import { isPlain, isRecord, toRecord } from '../shared/values';
@@ -24,6 +25,14 @@ type Response = Readonly<Record<string, unknown>>;
 const FAILURES = /^(?:failed|unsuccessful|unprocessed)|(?:errors|failures)$|^error(?:List|Entries)$/i;
 /** A list of all entries, in which those that have failed have an error. */
 const RESULTS = /^(?:Entries|Records|(?:Request)?Responses|BulkEmailEntryResults|Status)$/;
+/** Failures under a name of their own, by the operation. For `unlabelParameterVersion`, an invalid label is gone. */
+const OWN_NAMES: readonly (readonly [action: RegExp, field: string])[] = [
+  [/^Batch\w+TopicReviewedAnswer$/i, 'InvalidAnswers'],
+  [/^LabelParameterVersion$/i, 'InvalidLabels'],
+  [/^NotifyWorkers$/i, 'NotifyWorkersFailureStatuses'],
+  [/^PutLogEvents$/i, 'rejectedLogEventsInfo'],
+  [/^RestoreAnalysis$/i, 'RestorationFailedFolderArns'],
+];
 const COUNT = /^Failed\w*Count$/;
 
 /** Like lookups, these change nothing, and their errors are findings. */
@@ -33,6 +42,9 @@ const REPORTS_STATE =
   /(?:Integration|SignalMap|MonitorDeployment|CapacityTask|CreateDetector)$|WhatsAppFlow|Agent\w*Profile$/i;
 /** These also list the capacity pools that they have passed over. */
 const TRIES_POOLS = /^(?:CreateFleet|LaunchInstances)$/i;
+
+/** These take several things, and may report in an entry that one of them exists. */
+const TAKES_ENTRIES = /Batch|Bulk|s$|^(?:Add|Associate|Enable)|AwsLogSource/i;
 
 /** The members of an entry that explain its failure. Others may repeat the request, with its secrets. */
 const EXPLANATION = /error|exception|(?:code|reasons?|message|description|detail|fault|result|status)$/i;
@@ -45,13 +57,19 @@ export function listFailedEntries(call: SentCall, response: unknown): FailedEntr
   if (/^InvokeWithResponseStream$/i.test(call.action)) return listStreamFailures(fields);
   if (/^StartSyncExecution$/i.test(call.action)) return listExecutionFailures(fields);
 
-  const entries = Object.entries(fields).flatMap(([field, value]) =>
-    selectFailed(field, value).map((entry) => parseEntry(field, entry)),
-  );
+  const [, ownName] = OWN_NAMES.find(([action]) => action.test(call.action)) ?? [];
+  const entries = Object.entries(fields).flatMap(([field, value]) => {
+    const failed = field === ownName ? [value].flat().filter((entry) => !isEmpty(entry)) : selectFailed(field, value);
+    return failed.map((entry) => parseEntry(field, entry));
+  });
   if (entries.length > 0) return entries;
 
   const counts = Object.keys(fields).filter((field) => COUNT.test(field) && Number(fields[field]) > 0);
   return counts.map((field) => parseEntry(field, String(fields[field])));
+}
+
+export function takesEntries({ action }: SentCall): boolean {
+  return TAKES_ENTRIES.test(action);
 }
 
 function isExempt(call: SentCall, { Instances }: Response): boolean {

@@ -2,7 +2,8 @@
 import { crc32 } from 'node:zlib';
 import { aResource, deleteExisting, useSimulatedAws } from './support';
 import { listFailedEntries } from '../../../lambda/aws-call/failed-entries';
-import { succeeded } from '../../../local';
+import { createHandler } from '../../../lambda/router/handler';
+import { LocalResource, succeeded } from '../../../local';
 import { ID_REFERENCE } from '../../../src/wire/aws-call';
 
 const aws = useSimulatedAws();
@@ -108,6 +109,28 @@ describe('a creation', () => {
       expect(aws.actions.includes('DeleteTopic')).toBe(isDeleted);
     },
   );
+
+  const expectEmpty = (path: string) => ({ expect: [{ path, empty: true }] });
+
+  test.each([
+    ['a batch', publish('one', expectEmpty('Successful')), false],
+    [
+      'one thing',
+      { service: 'sns', action: 'CreateTopic', parameters: { Name: 'news' }, ...expectEmpty('TopicArn') },
+      true,
+    ],
+  ])('of %s with an expect is rolled back after a cold start', async (_name, create, isDeleted) => {
+    const clock = { now: Date.now, sleep: async () => {} };
+    const resource = new LocalResource(async (event: unknown, context: unknown) =>
+      createHandler(clock)(event, context),
+    );
+    respond({ ...failWith('AlreadyExists'), TemplateBody: '{}' }, 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS');
+    succeeded(await resource.create({ create, delete: deleteTopic }));
+
+    succeeded(await resource.delete());
+
+    expect(aws.actions.includes('DeleteTopic')).toBe(isDeleted);
+  });
 });
 
 describe('an Update', () => {
@@ -247,4 +270,15 @@ test.each<[string, object, string[]]>([
   const entries = listFailedEntries({ service: 'any', action }, response);
 
   expect(entries.map(({ ids, codes, messages }) => [...ids, ...codes, ...messages].join(' '))).toEqual(expected);
+});
+
+test.each<[string, object, number]>([
+  ['labelParameterVersion', { InvalidLabels: ['1st', 'aws-live'] }, 2],
+  ['labelParameterVersion', { InvalidLabels: [] }, 0],
+  ['unlabelParameterVersion', { InvalidLabels: ['live'] }, 0],
+  ['putLogEvents', { rejectedLogEventsInfo: { tooOldLogEventEndIndex: 0 } }, 1],
+  ['putLogEvents', { rejectedLogEventsInfo: {} }, 0],
+  ['putLogEvents', { rejectedLogEventsInfo: undefined }, 0],
+])('a failure under a name of its own counts for its operation: %s with %j has %i', (action, response, count) => {
+  expect(listFailedEntries({ service: 'any', action }, response)).toHaveLength(count);
 });

@@ -1,7 +1,7 @@
 /** The rule for an `AwsCall`'s failed entries, against every operation in botocore's service models. */
 import { execFileSync } from 'node:child_process';
 import { PYTHON } from './support';
-import { listFailedEntries } from '../../../lambda/aws-call/failed-entries';
+import { listFailedEntries, takesEntries } from '../../../lambda/aws-call/failed-entries';
 import { isLookup } from '../../../src/wire/aws-call';
 
 /** Prints a sample of each field of a response whose name suggests a failure, or whose entries have an error. */
@@ -85,11 +85,22 @@ const EXEMPT = {
 const OTHER_FIELDS = {
   'a setting': 'autoRejectAfterSeconds RejectedPatches',
   "the state of a thing, or a change's result": 'ErrorDetailList errorDetails failureReasons VolumeFailovers',
-  'what was already gone or done': 'InvalidParameters invalidExecutions',
+  'what was already gone or done': 'InvalidLabels InvalidParameters invalidExecutions',
   'the results of a calculation': 'ErrorCount Results Values',
   'entries that have succeeded': 'PendingRequests SuccessfullyAssociatedResources SuccessfullyDisassociatedResources',
-  'failures under a name of their own, which need expect':
-    'InvalidAnswers InvalidLabels NotifyWorkersFailureStatuses RestorationFailedFolderArns',
+};
+
+/** The other operations with failed entries. None reports in one that its thing exists. The list is model-labelled. */
+const NEVER_ADOPT = {
+  'it starts something new': `
+    config-service:StartRemediationExecution dataexchange:CreateJob ec2:CreateFleet ecs:RunTask ecs:StartTask
+    entityresolution:GenerateMatchId lambda-web:CreateWebFunctionRevision qbusiness:ChatSync`,
+  'it changes a thing that exists': `
+    data-pipeline:PutPipelineDefinition ec2:ModifyInstanceCreditSpecification ecs:UpdateContainerInstancesState
+    ecs:UpdateTaskProtection glue:UpdateColumnStatisticsForPartition glue:UpdateColumnStatisticsForTable
+    qconnect:NotifyRecommendationsReceived quicksight:UpdateAgent quicksight:UpdateKeyRegistration
+    glue:PutCatalogDiscovery kinesis:UpdateDeadLetterQueueRecordsVisibility kinesis:UpdateQueueRecordsVisibility
+    ssm:LabelParameterVersion wisdom:NotifyRecommendationsReceived`,
 };
 
 test('the rule covers hundreds of operations, and no lookup', () => {
@@ -111,6 +122,7 @@ test.each([
   ['s3', 'DeleteObjects', 'Errors'],
   ['sesv2', 'SendBulkEmail', 'BulkEmailEntryResults'],
   ['sqs', 'SendMessageBatch', 'Failed'],
+  ['ssm', 'LabelParameterVersion', 'InvalidLabels'],
 ])('%s:%s fails for an entry of %s, with its cause', (service, action, name) => {
   const field = fields.find((one) => one.service === service && one.action === action && one.name === name);
 
@@ -126,7 +138,9 @@ test('exactly the reviewed operations are exempt', () => {
 });
 
 test('every other list, map and number whose name suggests a failure has been reviewed', () => {
-  const unread = ofChanges.filter((field) => /list|map|integer|long/.test(field.type) && !hasFailureName(field));
+  const unread = ofChanges.filter(
+    (field) => /list|map|integer|long/.test(field.type) && !hasFailureName(field) && !fails(field),
+  );
 
   expect(listOnce(unread.map(({ name }) => name))).toEqual(listReviewed(OTHER_FIELDS));
 });
@@ -139,5 +153,12 @@ test('no setting, string or flag counts as a failed entry', () => {
     'FailedEntryCount',
     'FailedPutCount',
     'FailedRecordCount',
+    'rejectedLogEventsInfo',
   ]);
+});
+
+test('every operation whose entry may report an existing thing takes entries', () => {
+  const creations = ofChanges.filter((field) => fails(field) && !/^(?:Delete|Dis|Remove)/.test(field.action));
+
+  expect(listOperations(creations.filter((field) => !takesEntries(field)))).toEqual(listReviewed(NEVER_ADOPT));
 });

@@ -1,5 +1,6 @@
 /** What bundle-entry.ts builds a bundle for, and what it knows of it afterwards. */
 import type { EntrySource } from './build';
+import type { EntryPointOptions } from './entry-point';
 import type { BuildResult } from './esbuild';
 import type { Rehearsal } from './findings';
 import type { Cpu } from './linux-builds';
@@ -7,14 +8,13 @@ import type { PackageChoice } from './package-versions';
 import type { LocalFile, NamedFile } from '../shared/asset-files';
 
 /** All that a bundle depends on, apart from its source. */
-export interface Target {
+export interface Target extends EntryPointOptions {
   /** esbuild's name for the version of Node.js. */
   readonly version: string;
   readonly cpu: Cpu;
   /** Whether the function has layers, which may provide packages that the Lambda runtime lacks. */
   readonly hasLayers: boolean;
   readonly isPolled: boolean;
-  readonly isJob: boolean;
   readonly hasDatabase?: boolean;
 }
 

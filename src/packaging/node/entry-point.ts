@@ -24,8 +24,35 @@ const apply = (...call) => {
 };
 const wrapped = typeof original === 'function' ? new Proxy(original, { apply }) : original;`;
 
-export function renderEntryPoint(entry: string, exportName: string, isJob: boolean): string {
+/**
+ * Lambda sends a result as JSON, in which an `Error` is an empty object. `errorType` is Lambda's own name for the class
+ * of an error. The message only goes to the log, which masks a database's password.
+ *
+ * A job's version is computed without this code, so it may change.
+ */
+const MARK_RETURNED_ERROR = `
+const mark = (result) => {
+  if (!(result instanceof Error)) return result;
+  console.error(result.stack);
+  return { ...(result.toJSON?.() ?? result), errorType: result.name };
+};
+const applyAndMark = (...call) => {
+  const result = Reflect.apply(...call);
+  return result instanceof Promise ? result.then(mark) : mark(result);
+};
+const marked = typeof wrapped === 'function' ? new Proxy(wrapped, { apply: applyAndMark }) : wrapped;`;
+
+export interface EntryPointOptions {
+  readonly isJob: boolean;
+  /** Whether a job's result shows that it is an `Error`. */
+  readonly marksErrors?: boolean;
+}
+
+export function renderEntryPoint(entry: string, exportName: string, options: EntryPointOptions): string {
   const file = JSON.stringify(`./${path.basename(entry)}`);
-  if (!isJob) return `export { ${exportName} } from ${file};`;
-  return `import { ${exportName} as original } from ${file};${REPORT_CAUSES}\nexport { wrapped as ${exportName} };`;
+  if (!options.isJob) return `export { ${exportName} } from ${file};`;
+
+  const frozen = `import { ${exportName} as original } from ${file};${REPORT_CAUSES}`;
+  if (!options.marksErrors) return `${frozen}\nexport { wrapped as ${exportName} };`;
+  return `${frozen}${MARK_RETURNED_ERROR}\nexport { marked as ${exportName} };`;
 }

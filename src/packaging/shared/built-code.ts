@@ -6,11 +6,12 @@
  */
 import * as fs from 'fs';
 import * as path from 'path';
-import { AssetHashType, DockerImage, Lazy, Stack, Stage } from 'aws-cdk-lib';
+import { AssetHashType, DockerImage, Lazy, LegacyStackSynthesizer, Stack, Stage } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { IConstruct } from 'constructs';
 import { ReadableCode } from './prebuilt-code';
+import { findRootStack } from '../../private/dependencies';
 import { hasOwnSynthesizer, isInSelectedStack } from '../../private/selected-stacks';
 import { whenComplete } from '../../private/when-complete';
 import { sha256 } from '../../wire/hash';
@@ -113,6 +114,14 @@ export function findBuiltCodeHash(provider: IConstruct): string | undefined {
       },
     });
   }
+}
+
+/**
+ * Whether new code of this library in an asset leaves a job's version as it is. The legacy synthesizer passes the key of
+ * an asset as a parameter, and those of other libraries name it by all of its files.
+ */
+export function canExcludeLibraryCode(stack: Stack): boolean {
+  return hasOwnSynthesizer(stack) && !(findRootStack(stack).synthesizer instanceof LegacyStackSynthesizer);
 }
 
 /** Makes the resolved properties of a job's function independent of this library's own files in its asset. */

@@ -1,6 +1,6 @@
 import * as fs from 'fs';
 import * as path from 'path';
-import { Duration, PropertyInjectors, Stack } from 'aws-cdk-lib';
+import { DefaultStackSynthesizer, Duration, LegacyStackSynthesizer, PropertyInjectors, Stack } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as iam from 'aws-cdk-lib/aws-iam';
@@ -12,7 +12,16 @@ import { CustomResourceConfig } from 'aws-cdk-lib/custom-resources';
 import { aFunction, theTask } from './support';
 import { toRecord } from '../../../lambda/shared/values';
 import { DeployTask, DeployTaskProps, HandlerJobOptions, Job, ProviderHandler } from '../../../src';
-import { aFolder, aHandler, anApp, aStack, getResources, removeTemporaryFolders, theOne } from '../support';
+import {
+  aFolder,
+  aHandler,
+  anApp,
+  aStack,
+  getResources,
+  removeTemporaryFolders,
+  temporaryFolder,
+  theOne,
+} from '../support';
 
 afterAll(removeTemporaryFolders);
 
@@ -92,6 +101,25 @@ test('the function runs for longer than 15 minutes only if the job asks for that
   aTask(silent, {}, { timeout: Duration.minutes(30) });
 
   expect([asking, silent].map((stack) => theFunction(stack).Timeout)).toEqual([1800, 900]);
+});
+
+test.each([
+  [DefaultStackSynthesizer, true],
+  [LegacyStackSynthesizer, false],
+])('the asset has unfrozen code of this library only if that cannot run the job again: %p', (Synthesizer, hasCode) => {
+  const app = anApp({ outdir: temporaryFolder() });
+  const entry = path.join(aFolder({ 'job.ts': 'export const handler = async () => 1;' }), 'job.ts');
+  const job = Job.fromHandler(ProviderHandler.fromEntry(entry));
+
+  new DeployTask(new Stack(app, 'Stack', { synthesizer: new Synthesizer() }), 'Task', { job });
+
+  const { directory } = app.synth();
+  const jobs = fs
+    .readdirSync(directory, { recursive: true, encoding: 'utf8' })
+    .filter((file) => path.basename(file) === 'index.js')
+    .map((file) => fs.readFileSync(path.join(directory, file), 'utf8'))
+    .filter((code) => code.length < 10_000);
+  expect(jobs.map((code) => code.includes('errorType'))).toEqual([hasCode]);
 });
 
 test('the job runs again after a change of its code, files or environment, but not of a comment or its memory', () => {

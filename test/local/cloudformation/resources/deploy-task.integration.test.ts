@@ -9,8 +9,8 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as sfn from 'aws-cdk-lib/aws-stepfunctions';
 import { LambdaInvoke } from 'aws-cdk-lib/aws-stepfunctions-tasks';
 import { LocalCloudFormation, LocalCloudFormationOptions, renderEvents } from '../../../../local';
-import { DeployTask, Job, OutputType } from '../../../../src';
-import { anApp, removeTemporaryFolders, ROOT, temporaryFolder } from '../../../src/support';
+import { DeployTask, HandlerJobOptions, Job, OutputType, ProviderHandler } from '../../../../src';
+import { aFolder, anApp, removeTemporaryFolders, ROOT, temporaryFolder } from '../../../src/support';
 import { getDefaultChild } from '../../../support/default-child';
 
 const opened: LocalCloudFormation[] = [];
@@ -91,6 +91,53 @@ test('a state machine runs, and a Fail state fails the deployment with its error
   expect(await open(assembly).deploy()).toMatchObject({
     status: 'ROLLBACK_COMPLETE',
     reason: expect.stringContaining('The execution failed: NotEmpty: found 4 orders'),
+  });
+});
+
+describe('a job from an entry that returns an Error', () => {
+  function aTask(source: string, options: HandlerJobOptions = {}, name: 'job' | 'onDestroy' = 'job'): string {
+    const handler = ProviderHandler.fromEntry(join(aFolder({ 'job.ts': source }), 'job.ts'));
+    // The project's folder has no esbuild.
+    jest.mocked(process.cwd).mockReturnValue(ROOT);
+    return synthesize((stack) => new DeployTask(stack, 'Task', { [name]: Job.fromHandler(handler, options) }));
+  }
+
+  const PLAIN = "export const handler = async () => new RangeError('No row 7');";
+
+  test.each([
+    ['a plain one', PLAIN],
+    ['in an ES module', `await Promise.resolve(); ${PLAIN}`],
+    ['with its own JSON', PLAIN.replace(/new .*\)/, 'Object.assign($&, { toJSON: () => ({ row: 7 }) })')],
+  ])('fails, and only the log has the message: %s', async (_name, source) => {
+    const lines: string[] = [];
+    const cloudFormation = open(aTask(source), { lambda: { log: ({ message }) => void lines.push(message) } });
+
+    const { status, reason } = await cloudFormation.deploy();
+
+    expect([status, reason]).toEqual(['ROLLBACK_COMPLETE', expect.stringContaining('errorType: "RangeError"')]);
+    expect(reason).not.toContain('No row 7');
+    expect(lines.join()).toContain('RangeError: No row 7');
+  });
+
+  test('succeeds with an empty expect, as the reason advises', async () => {
+    expect(await open(aTask(PLAIN, { expect: [] })).deploy()).toMatchObject({ status: 'CREATE_COMPLETE' });
+  });
+
+  test('is not confused with an empty result', async () => {
+    const assembly = aTask('export const handler = async () => ({});');
+
+    expect(await open(assembly).deploy()).toMatchObject({ status: 'CREATE_COMPLETE' });
+  });
+
+  test.each([
+    ['{ status: 404 }', 'DELETE_COMPLETE'],
+    ['{ status: 503 }', 'DELETE_FAILED'],
+  ])('keeps its fields, so that onDestroy with %s ends in %s', async (fields, status) => {
+    const source = `export const handler = async () => Object.assign(new Error('No'), ${fields});`;
+    const cloudFormation = open(aTask(source, {}, 'onDestroy'));
+    await cloudFormation.deploy();
+
+    expect(await cloudFormation.destroy()).toMatchObject({ status });
   });
 });
 

@@ -85,7 +85,9 @@ def _describe(name: str, hint: Any, is_required: bool, infos: list[Any], config:
     is_required = is_required and all(one.is_required() for one in infos if hasattr(one, "default_factory"))
     generator = config.get("alias_generator")
     generate = getattr(generator, "validation_alias", None) or getattr(generator, "alias", generator) or str
-    alias = next((found for one in infos if (found := getattr(one, "validation_alias", None))), None) or generate(name)
+    # https://docs.pydantic.dev/latest/concepts/alias/#alias-priority
+    own = [one for one in infos if generate is str or (getattr(one, "alias_priority", None) or 2) > 1]
+    alias = next((found for one in own if (found := getattr(one, "validation_alias", None))), None) or generate(name)
 
     # An `AliasChoices` lists strings and `AliasPath`s.
     routes = [tuple(getattr(one, "path", [one])) for one in getattr(alias, "choices", [alias])]

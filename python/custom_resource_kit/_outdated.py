@@ -111,9 +111,7 @@ class OutdatedParser(Parser):
             return self.parse(nodes[info.field_name]) if info.field_name in given else value
 
         config = dict(node.inner_config or {})
-        extras = {
-            key: node.value[key] for key in node.undeclared if config.get("extra") == "allow" and key not in nodes
-        }
+        extras = {one.route[0]: self.parse(one) for one in node.extras if one.route[0] not in nodes}
         fields = {name: (one.hint, _copy_default(node.origin, name)) for name, one in nodes.items()}
         wrap: Any = field_validator("*", mode="wrap")
         model = copy_class(node.origin, fields, config, recover_field=wrap(staticmethod(recover)))

@@ -125,10 +125,12 @@ class Parser:
     def _parse_record(self, node: Node) -> object:
         """Parses a dataclass, a TypedDict or a NamedTuple."""
         self.ignored += [f"{node.path}.{key}" for key in node.undeclared]
+        self.issues += [f"{node.path}.{key} is an InitVar (declare it as a field)" for key in node.init_variables]
+
         members = {}
         for child in node.children:
             if child.value is not MISSING:
-                members[child.field.name] = self.parse(child)
+                members[child.field.name] = self.parse(_hand_over(child, node.origin))
             elif child.field.is_required:
                 members[child.field.name] = None
                 # jsii omits None from a dict, so a missing value stands for it.
@@ -158,6 +160,18 @@ class Parser:
     def _reject(self, expected: str, node: Node) -> object:
         self.issues.append(f"{node.path} must be {expected}, but is {describe_type(node.value)}")
         return node.value
+
+
+def _hand_over(child: Node, owner: Any) -> Node:
+    """A pydantic dataclass validates its members again, and could turn a union's dict into a class that drops keys."""
+    unions = (one for one in list_types(child) if one.form == "union")
+    if hasattr(owner, "__pydantic_validator__") and any({"class", "mapping"} <= _list_forms(one) for one in unions):
+        return replace(child, config=getattr(owner, "__pydantic_config__", {}))
+    return child
+
+
+def _list_forms(union: Node) -> set[str]:
+    return {form for one in union.children for form in (_list_forms(one) if one.form == "union" else [one.form])}
 
 
 def fill_record(kind: Any, members: Mapping[str, object]) -> Any:

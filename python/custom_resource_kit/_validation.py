@@ -101,7 +101,13 @@ class Renamer:
 
     def _rename_fields(self, node: Node) -> Any:
         extra = "forbid" if is_named_tuple(node.origin) else (node.inner_config or {}).get("extra")
-        self.ignored.extend(f"{node.path}.{key}" for key in node.undeclared if extra != "allow")
+        variables = node.init_variables
+        self.ignored.extend(
+            f"{node.path}.{key}" for key in node.undeclared if extra != "allow" and key not in variables
+        )
+        self.doubts.extend(
+            _Doubt([f"{node.path}.{key} must be spelled {name}"]) for key, name in variables.items() if key != name
+        )
         for child in node.children:
             if child.value is MISSING and child.route and len(child.route) == len(child.accepted):
                 spelling = ".".join(map(str, child.accepted))
@@ -109,6 +115,8 @@ class Renamer:
 
         # The stack's names stay if they can, because a validator may read them.
         renamed = node.value.copy()
+        for child in node.extras:
+            renamed[child.route[0]] = self.rename(child)
         keeps_names = extra == "forbid" and self.is_read_raw
         for child in node.passed:
             renamer = replace(self, is_read_raw=True) if reads_field_raw(node.kind, child.field.name) else self

@@ -31,7 +31,7 @@ def _search(node: Node) -> Iterator[str]:
     elif _hides_parts(node):
         yield from (node.path for one in list_types(node) if _is_secret(one))
     else:
-        for child in _list_members(node) if node.form == "union" else node.passed:
+        for child in _list_members(node) if node.form == "union" else (*node.passed, *node.extras):
             yield from _search(child)
 
 

@@ -85,6 +85,10 @@ class Box(Generic[T]):
 class Pin(Secret[int]): ...
 
 
+class Keys(BaseModel, extra="allow"):
+    __pydantic_extra__: dict[str, SecretStr]
+
+
 @dataclasses.dataclass
 class SecretReference:
     arn: str
@@ -99,6 +103,7 @@ class SecretReference:
         (Secret[str], PLAIN, [""]),
         (Secret[list[str]] | None, [PLAIN], [""]),
         (Pin, 1234, [""]),
+        (Keys, {"stripe": PLAIN}, [".stripe"]),
         (TypeAliasType("Key", Annotated[SecretStr | None, "note"]), PLAIN, [""]),
         (SecretStr | SecretBytes | Login, PLAIN, [""]),
         (SecretStr, f"postgres://ann:{PLAIN}@{TOKEN}", [""]),

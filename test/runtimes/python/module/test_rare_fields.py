@@ -1,0 +1,97 @@
+"""Values that pydantic reads in a way of its own. The stack passes 365 days, and the default is 1."""
+
+import dataclasses
+from typing import Any
+
+import pytest
+from custom_resource_kit.testing import DeploymentFailed
+
+pytest.importorskip("pydantic_core", exc_type=ImportError)
+import pydantic
+from pydantic import BaseModel, ConfigDict, Field, create_model
+from pydantic.alias_generators import to_pascal
+from test_outdated import delete
+from test_pydantic import parse
+
+
+@dataclasses.dataclass
+class Rule:
+    keep_days: int = 1
+
+
+@dataclasses.dataclass
+class Computed:
+    keep_days: dataclasses.InitVar[int] = 1
+    hours: int = dataclasses.field(init=False)
+
+    def __post_init__(self, keep_days: int) -> None:
+        self.hours = keep_days * 24
+
+
+class WithComputed(BaseModel):
+    rule: Computed
+
+
+@pytest.mark.parametrize(
+    ("kind", "given", "issue"),
+    [
+        (Computed, {"keep_days": 365}, r"properties.keep_days is an InitVar \(declare it as a field\)"),
+        (Computed, {"keepDays": 365}, "properties.keepDays is an InitVar"),
+        (WithComputed, {"rule": {"keepDays": 365}}, "properties.rule.keepDays must be spelled keep_days"),
+    ],
+)
+def test_an_init_var_that_would_get_its_default_is_rejected(kind: type, given: dict[str, object], issue: str) -> None:
+    with pytest.raises(DeploymentFailed, match=issue):
+        parse(kind, given)
+
+    assert type(delete(kind, given)) is kind
+
+
+def test_after_each_advised_edit_the_value_of_an_init_var_arrives(caplog: pytest.LogCaptureFixture) -> None:
+    assert parse(Rule, {"keepDays": 365}).keep_days == 365
+    assert parse(WithComputed, {"rule": {"keep_days": 365}}).rule.hours == 365 * 24
+    assert "does not declare" not in caplog.text
+
+
+def test_an_init_var_that_the_stack_omits_keeps_its_default() -> None:
+    assert parse(Computed, {"other": 1}).hours == 24
+
+
+class Rules(BaseModel, extra="allow"):
+    __pydantic_extra__: dict[str, Rule]
+
+
+def test_a_typed_extra_gets_its_value() -> None:
+    assert parse(Rules, {"dailyLogs": {"keepDays": 365}}).model_extra == {"dailyLogs": Rule(365)}
+
+
+def test_a_typed_extra_of_an_outdated_model_is_an_instance() -> None:
+    outdated = create_model("Outdated", __base__=Rules, new=(str, ...))
+
+    assert delete(outdated, {"logs": {"keepDays": 365}}).model_extra == {"logs": Rule(365)}
+
+
+@pytest.mark.parametrize(
+    ("hint", "given", "expected"),
+    [
+        (Rule | dict, {"keepDays": 365}, Rule(365)),
+        (list[Rule | dict], [{"keepDays": 365}], [Rule(365)]),
+        (dict | Rule, {"keepDays": 365}, {"keepDays": 365}),
+    ],
+)
+def test_a_union_with_a_dict_keeps_its_value_in_a_pydantic_dataclass(
+    hint: Any, given: object, expected: object
+) -> None:
+    kind = pydantic.dataclasses.dataclass(dataclasses.make_dataclass("Properties", [("rule", hint)]))
+
+    assert parse(kind, {"rule": given}).rule == expected
+
+
+def test_a_generated_alias_wins_over_one_with_a_low_priority() -> None:
+    @dataclasses.dataclass
+    class Aliased:
+        keep_days: int = Field(1, alias="days", alias_priority=1)
+
+    kind = create_model("Properties", __config__=ConfigDict(alias_generator=to_pascal), rule=(Aliased, ...))
+
+    assert parse(kind, {"rule": {"keepDays": 365}}).rule.keep_days == 365

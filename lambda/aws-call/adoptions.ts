@@ -15,7 +15,7 @@
  * without it, which would fail that rollback. After an update, CloudFormation only skips such resources
  * (https://repost.aws/knowledge-center/cloudformation-stack-cleanup-stuck).
  */
-import { listFailedEntries, takesEntries } from './failed-entries';
+import { listFailedEntries, mayAcceptEntries } from './failed-entries';
 import type { Run } from './send';
 import { deletesById, findCreation } from './update/change';
 import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
@@ -48,8 +48,7 @@ export class Adoptions {
     const creation = findCreation(calls);
     if (creation === undefined || calls.delete === undefined || isSurelyOwn(calls, creation)) return false;
 
-    const acceptsEntries = creation.expect !== undefined && (creation.expect.length === 0 || takesEntries(creation));
-    const mayAdopt = creation.ignoreErrorCodesMatching !== undefined || acceptsEntries;
+    const mayAdopt = creation.ignoreErrorCodesMatching !== undefined || mayAcceptEntries(creation);
     const origin = this.#origins.get(toKey(request, request.physicalResourceId)) ?? (mayAdopt ? 'unknown' : 'created');
     if (origin === 'created') return false;
 
@@ -60,7 +59,7 @@ export class Adoptions {
     const cause =
       origin === 'adopted'
         ? 'was not created by this resource: its call has failed with an error that it ignores.'
-        : 'may have existed before this resource, whose creation ignores errors. If it did not, it is orphaned. ' +
+        : 'may have existed before this resource, whose creation accepts errors. If it did not, it is orphaned. ' +
           'If no other owner can have its name, set deleteUnknown.';
     run.log.warn(`onDelete was skipped, because "${run.id}" ${cause}`);
     return true;

@@ -3,7 +3,7 @@
  * models. test/runtimes/python/failed-entries.test.ts compares them, and has the reason for each exempt operation.
  */
 import { listLeaves } from './update/change';
-import { isLookup, type SentCall } from '../../src/wire/aws-call';
+import { isLookup, type SentCall, type SentChange } from '../../src/wire/aws-call';
 import { isEmpty } from '../shared/aws/expect';
 import { findFields } from '../shared/aws/fields';
 import { TOO_LARGE } from '../shared/aws/response';
@@ -34,6 +34,7 @@ const OWN_NAMES: readonly (readonly [action: RegExp, field: string])[] = [
   [/^RestoreAnalysis$/i, 'RestorationFailedFolderArns'],
 ];
 const COUNT = /^Failed\w*Count$/;
+const ENTRY_FIELDS = [FAILURES, RESULTS, COUNT];
 
 /** Like lookups, these change nothing, and their errors are findings. */
 const INSPECTS = /^(?:Batch)?(?:Check|Classify|Detect|Get|IsAuthorized|Render|Retrieve|Test|Validate)/i;
@@ -42,9 +43,6 @@ const REPORTS_STATE =
   /(?:Integration|SignalMap|MonitorDeployment|CapacityTask|CreateDetector)$|WhatsAppFlow|Agent\w*Profile$/i;
 /** These also list the capacity pools that they have passed over. */
 const TRIES_POOLS = /^(?:CreateFleet|LaunchInstances)$/i;
-
-/** These take several things, and may report in an entry that one of them exists. */
-const TAKES_ENTRIES = /Batch|Bulk|s$|^(?:Add|Associate|Enable)|AwsLogSource/i;
 
 /** The members of an entry that explain its failure. Others may repeat the request, with its secrets. */
 const EXPLANATION = /error|exception|(?:code|reasons?|message|description|detail|fault|result|status)$/i;
@@ -59,7 +57,7 @@ export function listFailedEntries(call: SentCall, response: unknown): FailedEntr
 
   const [, ownName] = OWN_NAMES.find(([action]) => action.test(call.action)) ?? [];
   const entries = Object.entries(fields).flatMap(([field, value]) => {
-    const failed = field === ownName ? [value].flat().filter((entry) => !isEmpty(entry)) : selectFailed(field, value);
+    const failed = field === ownName ? selectOwnFailed(field, value) : selectFailed(field, value);
     return failed.map((entry) => parseEntry(field, entry));
   });
   if (entries.length > 0) return entries;
@@ -68,9 +66,15 @@ export function listFailedEntries(call: SentCall, response: unknown): FailedEntr
   return counts.map((field) => parseEntry(field, String(fields[field])));
 }
 
-export function takesEntries({ action }: SentCall): boolean {
-  return TAKES_ENTRIES.test(action);
+/** Whether a call's `expect` may accept a failed entry: it is empty, reads such entries, or belongs to a batch. */
+export function mayAcceptEntries({ action, expect }: SentChange): boolean {
+  if (expect === undefined || expect.some(({ path, empty }) => empty && isFailureList(path))) return false;
+
+  const readsEntries = expect.some(({ path }) => ENTRY_FIELDS.some((name) => name.test(path.split('.')[0] ?? '')));
+  return expect.length === 0 || readsEntries || /Batch|Bulk/i.test(action);
 }
+
+const isFailureList = (path: string): boolean => !path.includes('.') && FAILURES.test(path);
 
 function isExempt(call: SentCall, { Instances }: Response): boolean {
   if (TRIES_POOLS.test(call.action)) return Array.isArray(Instances) && Instances.length > 0;
@@ -86,6 +90,12 @@ function selectFailed(field: string, value: unknown): unknown[] {
   if (!Array.isArray(value)) return [];
   if (FAILURES.test(field)) return value;
   return RESULTS.test(field) ? value.filter((entry) => isRecord(entry) && (entry.Error || entry.ErrorCode)) : [];
+}
+
+/** An entry that is only a name gets its field as a code, so that a call can ignore it. */
+function selectOwnFailed(Code: string, value: unknown): unknown[] {
+  const entries = [value].flat().filter((entry) => !isEmpty(entry));
+  return entries.map((entry) => (typeof entry === 'string' ? { Id: entry, Code } : entry));
 }
 
 function parseEntry(field: string, entry: unknown): FailedEntry {

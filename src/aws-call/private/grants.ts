@@ -38,7 +38,9 @@ export function grantCalls(scope: Grantee, props: AwsCallProps): void {
 
 /** A rollback must keep an adopted thing, and only the root stack shows why a nested stack is deleted. */
 function mayAdopt({ onCreate, onUpdate, onDelete }: AwsCallProps): boolean {
-  return onDelete !== undefined && [onCreate, onUpdate].some((call) => call?.ignoreErrorCodesMatching !== undefined);
+  const ignoresErrors = [onCreate, onUpdate].some((call) => call?.ignoreErrorCodesMatching !== undefined);
+  const acceptsEntries = (onCreate ?? onUpdate)?.expect !== undefined;
+  return onDelete !== undefined && (ignoresErrors || acceptsEntries);
 }
 
 /** @returns the error message if the call's IAM actions are unknown */

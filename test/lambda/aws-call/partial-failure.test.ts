@@ -1,7 +1,7 @@
 /** A successful response that reports failed entries. */
 import { crc32 } from 'node:zlib';
 import { aResource, deleteExisting, useSimulatedAws } from './support';
-import { listFailedEntries } from '../../../lambda/aws-call/failed-entries';
+import { listFailedEntries, mayAcceptEntries } from '../../../lambda/aws-call/failed-entries';
 import { createHandler } from '../../../lambda/router/handler';
 import { LocalResource, succeeded } from '../../../local';
 import { ID_REFERENCE } from '../../../src/wire/aws-call';
@@ -281,4 +281,32 @@ test.each<[string, object, number]>([
   ['putLogEvents', { rejectedLogEventsInfo: undefined }, 0],
 ])('a failure under a name of its own counts for its operation: %s with %j has %i', (action, response, count) => {
   expect(listFailedEntries({ service: 'any', action }, response)).toHaveLength(count);
+});
+
+test('an invalid label has a code, which a call can ignore', () => {
+  const entries = listFailedEntries({ service: 'ssm', action: 'LabelParameterVersion' }, { InvalidLabels: ['1st'] });
+
+  expect(entries).toMatchObject([{ codes: ['InvalidLabels'], ids: ['1st'] }]);
+});
+
+test('a rejected log event fails the call, unless it ignores the field that the reason shows', async () => {
+  const parameters = { logGroupName: 'a', logStreamName: 'b', logEvents: [{ timestamp: 1, message: 'old' }] };
+  const put = { service: 'cloudwatch-logs', action: 'PutLogEvents', parameters };
+  respond({ rejectedLogEventsInfo: { tooOldLogEventEndIndex: 1 } });
+
+  const failed = await aResource().create({ create: put });
+  const accepted = await aResource().create({ create: { ...put, ignoreErrorCodesMatching: 'rejectedLogEventsInfo' } });
+
+  expect([failed.reason, accepted.status]).toEqual([expect.stringContaining('in rejectedLogEventsInfo.'), 'SUCCESS']);
+});
+
+test.each([
+  ['createMembers', undefined, false],
+  ['createMembers', [], true],
+  ['createMembers', [{ path: 'UnprocessedAccounts.*.Result', values: ['exists'] }], true],
+  ['createMembers', [{ path: 'UnprocessedAccounts', empty: true }], false],
+  ['batchCreateFindings', [{ path: 'findings' }], true],
+  ['createAlias', [{ path: 'Name', values: ['live'] }], false],
+])('%s with the expect %j may accept an entry: %s', (action, checks, isAccepted) => {
+  expect(mayAcceptEntries({ service: 'any', action, expect: checks })).toBe(isAccepted);
 });

@@ -1,7 +1,7 @@
 /** The rule for an `AwsCall`'s failed entries, against every operation in botocore's service models. */
 import { execFileSync } from 'node:child_process';
 import { PYTHON } from './support';
-import { listFailedEntries, takesEntries } from '../../../lambda/aws-call/failed-entries';
+import { listFailedEntries } from '../../../lambda/aws-call/failed-entries';
 import { isLookup } from '../../../src/wire/aws-call';
 
 /** Prints a sample of each field of a response whose name suggests a failure, or whose entries have an error. */
@@ -90,19 +90,6 @@ const OTHER_FIELDS = {
   'entries that have succeeded': 'PendingRequests SuccessfullyAssociatedResources SuccessfullyDisassociatedResources',
 };
 
-/** The other operations with failed entries. None reports in one that its thing exists. The list is model-labelled. */
-const NEVER_ADOPT = {
-  'it starts something new': `
-    config-service:StartRemediationExecution dataexchange:CreateJob ec2:CreateFleet ecs:RunTask ecs:StartTask
-    entityresolution:GenerateMatchId lambda-web:CreateWebFunctionRevision qbusiness:ChatSync`,
-  'it changes a thing that exists': `
-    data-pipeline:PutPipelineDefinition ec2:ModifyInstanceCreditSpecification ecs:UpdateContainerInstancesState
-    ecs:UpdateTaskProtection glue:UpdateColumnStatisticsForPartition glue:UpdateColumnStatisticsForTable
-    qconnect:NotifyRecommendationsReceived quicksight:UpdateAgent quicksight:UpdateKeyRegistration
-    glue:PutCatalogDiscovery kinesis:UpdateDeadLetterQueueRecordsVisibility kinesis:UpdateQueueRecordsVisibility
-    ssm:LabelParameterVersion wisdom:NotifyRecommendationsReceived`,
-};
-
 test('the rule covers hundreds of operations, and no lookup', () => {
   expect(listOperations(fields.filter((field) => fails(field))).length).toBeGreaterThan(250);
   expect(listOperations(fields.filter((field) => isLookup(field) && fails(field)))).toEqual([]);
@@ -155,10 +142,4 @@ test('no setting, string or flag counts as a failed entry', () => {
     'FailedRecordCount',
     'rejectedLogEventsInfo',
   ]);
-});
-
-test('every operation whose entry may report an existing thing takes entries', () => {
-  const creations = ofChanges.filter((field) => fails(field) && !/^(?:Delete|Dis|Remove)/.test(field.action));
-
-  expect(listOperations(creations.filter((field) => !takesEntries(field)))).toEqual(listReviewed(NEVER_ADOPT));
 });

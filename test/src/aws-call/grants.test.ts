@@ -26,6 +26,11 @@ test.each<[string, AwsCallProps, string[]]>([
     { onUpdate: adopt, onDelete },
     [OWN_STATUS, ROOT_STATUS, ...HOLDERS],
   ],
+  [
+    'whose expect may accept an entry may also read the status of the root stack',
+    { onCreate: { ...put, expect: [] }, onDelete },
+    [OWN_STATUS, ROOT_STATUS, ...HOLDERS],
+  ],
 ])('in a nested stack, a call %s', (_rule, props, expected) => {
   const call = new AwsCall(new NestedStack(aStack(), 'Nested'), 'Call', props);
 

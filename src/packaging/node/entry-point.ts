@@ -26,19 +26,23 @@ const wrapped = typeof original === 'function' ? new Proxy(original, { apply }) 
 
 /**
  * Lambda sends a result as JSON, in which an `Error` is an empty object. `errorType` is Lambda's own name for the class
- * of an error. The message only goes to the log, which masks a database's password.
+ * of an error. Its message and its causes only go to the log, which masks a database's password.
  *
  * A job's version is computed without this code, so it may change.
  */
 const MARK_RETURNED_ERROR = `
 const mark = (result) => {
   if (!(result instanceof Error)) return result;
-  console.error(result.stack);
+  const seen = new Set();
+  for (let one = result; one instanceof Error && !seen.has(one); one = one.cause ?? one.errors?.[0]) {
+    seen.add(one);
+    console.error(one.stack);
+  }
   return { ...(result.toJSON?.() ?? result), errorType: result.name };
 };
 const applyAndMark = (...call) => {
   const result = Reflect.apply(...call);
-  return result instanceof Promise ? result.then(mark) : mark(result);
+  return typeof result?.then === 'function' ? Promise.resolve(result).then(mark) : mark(result);
 };
 const marked = typeof wrapped === 'function' ? new Proxy(wrapped, { apply: applyAndMark }) : wrapped;`;
 

@@ -6,7 +6,15 @@
  */
 import * as fs from 'fs';
 import * as path from 'path';
-import { AssetHashType, DockerImage, Lazy, LegacyStackSynthesizer, Stack, Stage } from 'aws-cdk-lib';
+import {
+  AssetHashType,
+  CliCredentialsStackSynthesizer,
+  DefaultStackSynthesizer,
+  DockerImage,
+  Lazy,
+  Stack,
+  Stage,
+} from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { IConstruct } from 'constructs';
@@ -118,10 +126,13 @@ export function findBuiltCodeHash(provider: IConstruct): string | undefined {
 
 /**
  * Whether new code of this library in an asset leaves a job's version as it is. The legacy synthesizer passes the key of
- * an asset as a parameter, and those of other libraries name it by all of its files.
+ * an asset as a parameter, and other libraries and subclasses choose keys of their own.
  */
 export function canExcludeLibraryCode(stack: Stack): boolean {
-  return hasOwnSynthesizer(stack) && !(findRootStack(stack).synthesizer instanceof LegacyStackSynthesizer);
+  const { synthesizer } = findRootStack(stack);
+  return [DefaultStackSynthesizer, CliCredentialsStackSynthesizer].some(
+    ({ prototype }) => synthesizer.addFileAsset === prototype.addFileAsset,
+  );
 }
 
 /** Makes the resolved properties of a job's function independent of this library's own files in its asset. */

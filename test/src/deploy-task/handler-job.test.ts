@@ -1,6 +1,14 @@
 import * as fs from 'fs';
 import * as path from 'path';
-import { DefaultStackSynthesizer, Duration, LegacyStackSynthesizer, PropertyInjectors, Stack } from 'aws-cdk-lib';
+import {
+  DefaultStackSynthesizer,
+  Duration,
+  FileAssetLocation,
+  FileAssetSource,
+  LegacyStackSynthesizer,
+  PropertyInjectors,
+  Stack,
+} from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as iam from 'aws-cdk-lib/aws-iam';
@@ -103,8 +111,15 @@ test('the function runs for longer than 15 minutes only if the job asks for that
   expect([asking, silent].map((stack) => theFunction(stack).Timeout)).toEqual([1800, 900]);
 });
 
+class SaltingSynthesizer extends DefaultStackSynthesizer {
+  public override addFileAsset(asset: FileAssetSource): FileAssetLocation {
+    return super.addFileAsset({ ...asset, sourceHash: asset.sourceHash.slice(1) });
+  }
+}
+
 test.each([
   [DefaultStackSynthesizer, true],
+  [SaltingSynthesizer, false],
   [LegacyStackSynthesizer, false],
 ])('the asset has unfrozen code of this library only if that cannot run the job again: %p', (Synthesizer, hasCode) => {
   const app = anApp({ outdir: temporaryFolder() });

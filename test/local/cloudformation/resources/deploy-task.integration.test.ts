@@ -106,6 +106,8 @@ describe('a job from an entry that returns an Error', () => {
 
   test.each([
     ['a plain one', PLAIN],
+    ['in a promise of a library', "export const handler = () => ({ then: (go) => go(new RangeError('No row 7')) });"],
+    ['with a cause', "export const handler = async () => new RangeError('', { cause: new RangeError('No row 7') });"],
     ['in an ES module', `await Promise.resolve(); ${PLAIN}`],
     ['with its own JSON', PLAIN.replace(/new .*\)/, 'Object.assign($&, { toJSON: () => ({ row: 7 }) })')],
   ])('fails, and only the log has the message: %s', async (_name, source) => {

@@ -43,9 +43,16 @@ def list_field_names(kind: Any) -> list[str] | None:
     return list(kind.__annotations__) if hasattr(kind, "__required_keys__") else None
 
 
+def list_init_variables(kind: Any) -> list[str]:
+    hints = read_hints(kind) if dataclasses.is_dataclass(kind) else {}
+    return [name for name, one in hints.items() if dataclasses.InitVar in (one, type(one))]
+
+
 def list_fields(hint: Any, config: Config = None) -> list[Field]:
     kind = typing.get_origin(hint) or hint
     names = kind._fields if is_named_tuple(kind) else list_field_names(kind) or []
+    # pydantic validates an `InitVar` like a field.
+    names = names if config is None else [*names, *list_init_variables(kind)]
     hints = {} if is_model(kind) or not names else read_hints(hint)
     fields = [_read_field(kind, name, hints.get(name, typing.ForwardRef("unresolved")), config) for name in names]
     return [one._replace(hint=substitute(one.hint, {"Self": hint})) for one in fields]
@@ -55,6 +62,9 @@ def _read_field(kind: Any, name: str, hint: Any, config: Config) -> Field:
     if is_model(kind):
         own = kind.model_fields[name]
         return _describe(name, own.rebuild_annotation(), own.is_required(), [own], kind.model_config)
+
+    if dataclasses.InitVar in (hint, type(hint)):
+        hint = hint.type if isinstance(hint, dataclasses.InitVar) else Any
 
     qualifiers = []
     while qualifier := find_qualifier(hint):

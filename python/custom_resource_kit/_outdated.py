@@ -15,7 +15,7 @@ from dataclasses import MISSING
 from functools import partial
 from typing import Any
 
-from ._fields import find_default
+from ._fields import find_default, list_init_variables
 from ._properties import Parser, fill_record, is_valid
 from ._types import is_model, list_validators, reads_field_raw
 from ._unions import count_keys, find_discriminator, list_named_members
@@ -84,11 +84,14 @@ class OutdatedParser(Parser):
             # `model_construct` would look for aliases, and stop at an error of `model_post_init`.
             instance = kind.__new__(kind)
             instance.__setstate__({**parsed.__getstate__(), "__dict__": members})
+            # A class that assigns a `Field` to its typed extras keeps them in `__dict__`.
+            object.__setattr__(instance, "__pydantic_extra__", parsed.model_extra)
         else:
             instance = fill_record(kind, members)
 
         # A hook may fail for a field that is None. `model_post_init` also sets the private attributes.
-        attempt(lambda: instance.model_post_init(None) if is_model(kind) else instance.__post_init__())
+        variables = [members.get(name) for name in list_init_variables(kind)]
+        attempt(lambda: instance.model_post_init(None) if is_model(kind) else instance.__post_init__(*variables))
         for one in list_validators(kind, "model_validators").values():
             if one.info.mode == "after":
                 attempt(partial(one.func, instance))

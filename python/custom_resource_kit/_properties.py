@@ -10,8 +10,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import MISSING, replace
 from typing import Any
 
-from ._fields import find_default, list_field_names, list_fields
+from ._fields import find_default, find_key, list_field_names, list_fields, list_init_variables
 from ._types import is_model, is_named_tuple
+from ._unions import list_leaves
 from ._validation import Renamer, attempt, describe_errors, prove_candidates
 from ._walk import SCALARS, Node, list_types
 from ._wire import parse_scalar
@@ -54,6 +55,8 @@ class Parser:
     def parse(self, node: Node) -> Any:
         if node.config is not None or (is_model(node.origin) and (node.takes_value or node.form == "wrapper")):
             return self._parse_model(node if node.config is not None else replace(node, hint=node.kind))
+        if node.takes_value and _chooses_again(node):
+            return self._parse_model(replace(node, config=getattr(node.origin, "__pydantic_config__", {})))
         if not _is_known(node):
             self.issues.append(_describe_unknown(node))
             return node.value
@@ -125,12 +128,14 @@ class Parser:
     def _parse_record(self, node: Node) -> object:
         """Parses a dataclass, a TypedDict or a NamedTuple."""
         self.ignored += [f"{node.path}.{key}" for key in node.undeclared]
-        self.issues += [f"{node.path}.{key} is an InitVar (declare it as a field)" for key in node.init_variables]
+        for name in list_init_variables(node.origin) if node.undeclared else ():
+            if key := find_key(dict.fromkeys(node.undeclared), name):
+                self.issues.append(f"{node.path}.{key} is an InitVar (declare it as a field)")
 
         members = {}
         for child in node.children:
             if child.value is not MISSING:
-                members[child.field.name] = self.parse(_hand_over(child, node.origin))
+                members[child.field.name] = self.parse(child)
             elif child.field.is_required:
                 members[child.field.name] = None
                 # jsii omits None from a dict, so a missing value stands for it.
@@ -162,16 +167,15 @@ class Parser:
         return node.value
 
 
-def _hand_over(child: Node, owner: Any) -> Node:
-    """A pydantic dataclass validates its members again, and could turn a union's dict into a class that drops keys."""
-    unions = (one for one in list_types(child) if one.form == "union")
-    if hasattr(owner, "__pydantic_validator__") and any({"class", "mapping"} <= _list_forms(one) for one in unions):
-        return replace(child, config=getattr(owner, "__pydantic_config__", {}))
-    return child
-
-
-def _list_forms(union: Node) -> set[str]:
-    return {form for one in union.children for form in (_list_forms(one) if one.form == "union" else [one.form])}
+def _chooses_again(node: Node) -> bool:
+    """Whether a pydantic dataclass could turn the dict that this parser chooses in a union into a class."""
+    inner = list_types(node) if hasattr(node.origin, "__pydantic_validator__") else ()
+    unions = (list_leaves(one) for one in inner if one.form == "union" and one.config is None)
+    return any(
+        any(one.form == "class" for one in members)
+        and any(one.form == "mapping" or one.kind in (Any, object) for one in members)
+        for members in unions
+    )
 
 
 def fill_record(kind: Any, members: Mapping[str, object]) -> Any:

@@ -74,15 +74,15 @@ def find_discriminator(union: Node) -> Any:
 def list_named_members(node: Node) -> list[Node]:
     """Returns the members that take the value's shape and its tags. A class counts as a union of one."""
     members = [node] if node.form == "class" else node.children
-    leaves = [(member, leaf) for member in members for leaf in _list_leaves(member) if leaf.takes_value]
+    leaves = [(member, leaf) for member in members for leaf in list_leaves(member) if leaf.takes_value]
     keys = _list_tag_keys([leaf for _, leaf in leaves if leaf.form == "class"], find_discriminator(node))
     return list(dict.fromkeys(member for member, leaf in leaves if not keys or _is_named(leaf, keys)))
 
 
-def _list_leaves(node: Node) -> list[Node]:
+def list_leaves(node: Node) -> list[Node]:
     """A member may be another union, or a root model around one."""
     is_nested = node.form in ("json", "union", "wrapper")
-    return [leaf for one in node.children for leaf in _list_leaves(one)] if is_nested else [node]
+    return [leaf for one in node.children for leaf in list_leaves(one)] if is_nested else [node]
 
 
 def _list_tag_keys(classes: list[Node], discriminator: object) -> set[str]:
@@ -99,7 +99,7 @@ def _list_tag_keys(classes: list[Node], discriminator: object) -> set[str]:
 
 def _list_literals(leaf: Node) -> list[Node]:
     """Returns the fields that allow only constants, or None."""
-    options = [[one for one in _list_leaves(field) if one.takes_value] for field in leaf.passed]
+    options = [[one for one in list_leaves(field) if one.takes_value] for field in leaf.passed]
     return [found[0] for found in options if len(found) == 1 and found[0].origin is typing.Literal]
 
 

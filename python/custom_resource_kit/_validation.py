@@ -101,13 +101,7 @@ class Renamer:
 
     def _rename_fields(self, node: Node) -> Any:
         extra = "forbid" if is_named_tuple(node.origin) else (node.inner_config or {}).get("extra")
-        variables = node.init_variables
-        self.ignored.extend(
-            f"{node.path}.{key}" for key in node.undeclared if extra != "allow" and key not in variables
-        )
-        self.doubts.extend(
-            _Doubt([f"{node.path}.{key} must be spelled {name}"]) for key, name in variables.items() if key != name
-        )
+        self.ignored.extend(f"{node.path}.{key}" for key in node.undeclared if extra != "allow")
         for child in node.children:
             if child.value is MISSING and child.route and len(child.route) == len(child.accepted):
                 spelling = ".".join(map(str, child.accepted))
@@ -124,7 +118,8 @@ class Renamer:
             whole = renamed[key if isinstance(renamed, list) or key in renamed else child.route[0]]
             renamed[key] = _replace_part(whole, child.route[1:], renamer.rename(child))
 
-        if extra == "forbid" and not keeps_names:
+        # A typed extra would reject the stack's name of a field, too.
+        if (extra == "forbid" or node.extra_hint not in (None, Any)) and not self.is_read_raw:
             for key in {one.route[0] for one in node.passed} - {one.accepted[0] for one in node.passed}:
                 del renamed[key]
         return renamed

@@ -25,7 +25,7 @@ from dataclasses import MISSING, dataclass, replace
 from functools import cached_property, partial
 from typing import Any, Literal
 
-from ._fields import Config, Field, Route, find_key, follow, list_field_names, list_fields, match_routes
+from ._fields import Config, Field, Route, follow, list_field_names, list_fields, match_routes
 from ._types import is_model, is_named_tuple, is_root_model, is_union, read_hints, unwrap
 
 SCALARS = (str, bool, int, float, types.NoneType)
@@ -97,19 +97,20 @@ class Node:
         return [key for key in self.value if key not in keys] if isinstance(self.value, dict) else []
 
     @cached_property
-    def extras(self) -> list[Node]:
-        """The undeclared keys that a model keeps: https://docs.pydantic.dev/latest/concepts/models/#extra-data"""
+    def extra_hint(self) -> Any:
+        """The type of the undeclared keys that a model keeps, or None if it keeps none.
+
+        https://docs.pydantic.dev/latest/concepts/models/#extra-data
+        """
         if self.form != "class" or not is_model(self.origin) or self.origin.model_config.get("extra") != "allow":
-            return []
-        hint = (Any, *typing.get_args(read_hints(self.kind).get("__pydantic_extra__")))[-1]
-        return [Node(hint, self.value[key], f"{self.path}.{key}", self.inner_config, (key,)) for key in self.undeclared]
+            return None
+        hint = read_hints(self.kind).get("__pydantic_extra__")
+        return typing.get_args(hint)[1] if typing.get_origin(hint) is dict and typing.get_args(hint) else Any
 
     @property
-    def init_variables(self) -> dict[str, str]:
-        """The keys that match an `InitVar` of a dataclass, with its name."""
-        hints = read_hints(self.kind) if self.undeclared and dataclasses.is_dataclass(self.origin) else {}
-        names = [name for name, one in hints.items() if dataclasses.InitVar in (one, type(one))]
-        return {key: name for name in names if (key := find_key(dict.fromkeys(self.undeclared), name))}
+    def extras(self) -> list[Node]:
+        hint, keys = self.extra_hint, [] if self.extra_hint is None else self.undeclared
+        return [Node(hint, self.value[key], f"{self.path}.{key}", self.inner_config, (key,)) for key in keys]
 
 
 def _classify(node: Node) -> Form:

@@ -1,14 +1,14 @@
 """Values that pydantic reads in a way of its own. The stack passes 365 days, and the default is 1."""
 
 import dataclasses
-from typing import Any
+from typing import Annotated, Any
 
 import pytest
 from custom_resource_kit.testing import DeploymentFailed
 
 pytest.importorskip("pydantic_core", exc_type=ImportError)
 import pydantic
-from pydantic import BaseModel, ConfigDict, Field, create_model
+from pydantic import AfterValidator, BaseModel, ConfigDict, Field, create_model
 from pydantic.alias_generators import to_pascal
 from test_outdated import delete
 from test_pydantic import parse
@@ -28,16 +28,11 @@ class Computed:
         self.hours = keep_days * 24
 
 
-class WithComputed(BaseModel):
-    rule: Computed
-
-
 @pytest.mark.parametrize(
     ("kind", "given", "issue"),
     [
         (Computed, {"keep_days": 365}, r"properties.keep_days is an InitVar \(declare it as a field\)"),
         (Computed, {"keepDays": 365}, "properties.keepDays is an InitVar"),
-        (WithComputed, {"rule": {"keepDays": 365}}, "properties.rule.keepDays must be spelled keep_days"),
     ],
 )
 def test_an_init_var_that_would_get_its_default_is_rejected(kind: type, given: dict[str, object], issue: str) -> None:
@@ -47,10 +42,32 @@ def test_an_init_var_that_would_get_its_default_is_rejected(kind: type, given: d
     assert type(delete(kind, given)) is kind
 
 
-def test_after_each_advised_edit_the_value_of_an_init_var_arrives(caplog: pytest.LogCaptureFixture) -> None:
-    assert parse(Rule, {"keepDays": 365}).keep_days == 365
-    assert parse(WithComputed, {"rule": {"keep_days": 365}}).rule.hours == 365 * 24
+@pytest.mark.parametrize("key", ["keep_days", "keepDays"])
+@pytest.mark.parametrize("config", [{}, {"alias_generator": to_pascal}])
+def test_in_a_model_an_init_var_gets_its_value(key: str, config: Any, caplog: pytest.LogCaptureFixture) -> None:
+    kind = create_model("Properties", __config__=config, rule=(Computed, ...))
+
+    assert parse(kind, {"rule": {key: 365}}).rule.hours == 365 * 24
     assert "does not declare" not in caplog.text
+
+
+def test_in_a_model_the_class_of_an_init_var_gets_its_value() -> None:
+    @dataclasses.dataclass
+    class Outer:
+        rule: dataclasses.InitVar[Rule]
+
+        def __post_init__(self, rule: Rule) -> None:
+            self.days = rule.keep_days
+
+    assert (
+        parse(create_model("Properties", outer=(Outer, ...)), {"outer": {"rule": {"keepDays": 365}}}).outer.days == 365
+    )
+
+
+def test_the_hook_of_an_outdated_dataclass_gets_its_init_var() -> None:
+    outdated = dataclasses.make_dataclass("Outdated", [("new", str)], bases=(Computed,), kw_only=True)
+
+    assert delete(create_model("Properties", rule=(outdated, ...)), {"rule": {"keepDays": 2}}).rule.hours == 48
 
 
 def test_an_init_var_that_the_stack_omits_keeps_its_default() -> None:
@@ -58,11 +75,14 @@ def test_an_init_var_that_the_stack_omits_keeps_its_default() -> None:
 
 
 class Rules(BaseModel, extra="allow"):
-    __pydantic_extra__: dict[str, Rule]
+    __pydantic_extra__: dict[str, Rule] = Field(init=False)
+    owner_name: str = ""
 
 
-def test_a_typed_extra_gets_its_value() -> None:
-    assert parse(Rules, {"dailyLogs": {"keepDays": 365}}).model_extra == {"dailyLogs": Rule(365)}
+def test_a_typed_extra_gets_its_value_and_a_field_in_another_spelling_is_no_extra() -> None:
+    rules = parse(Rules, {"dailyLogs": {"keepDays": 365}, "ownerName": "ann"})
+
+    assert (rules.model_extra, rules.owner_name) == ({"dailyLogs": Rule(365)}, "ann")
 
 
 def test_a_typed_extra_of_an_outdated_model_is_an_instance() -> None:
@@ -76,6 +96,8 @@ def test_a_typed_extra_of_an_outdated_model_is_an_instance() -> None:
     [
         (Rule | dict, {"keepDays": 365}, Rule(365)),
         (list[Rule | dict], [{"keepDays": 365}], [Rule(365)]),
+        (Rule | Any, {"keepDays": 365, "other": 1}, Rule(365)),
+        (Rule | dict[str, Annotated[int, AfterValidator(lambda one: one * 2)]], {"a": 5}, {"a": 10}),
         (dict | Rule, {"keepDays": 365}, {"keepDays": 365}),
     ],
 )
@@ -85,6 +107,15 @@ def test_a_union_with_a_dict_keeps_its_value_in_a_pydantic_dataclass(
     kind = pydantic.dataclasses.dataclass(dataclasses.make_dataclass("Properties", [("rule", hint)]))
 
     assert parse(kind, {"rule": given}).rule == expected
+
+
+def test_an_outdated_pydantic_dataclass_with_such_a_union_has_instances() -> None:
+    fields = [("rule", Rule | dict), ("other", Rule), ("new", str)]
+    kind = pydantic.dataclasses.dataclass(dataclasses.make_dataclass("Properties", fields))
+
+    deleted = delete(kind, {"rule": {"keepDays": 365}, "other": {"keepDays": 7}})
+
+    assert (deleted.rule, deleted.other, deleted.new) == (Rule(365), Rule(7), None)
 
 
 def test_a_generated_alias_wins_over_one_with_a_low_priority() -> None:

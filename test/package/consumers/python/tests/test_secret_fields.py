@@ -85,6 +85,11 @@ class Box(Generic[T]):
 class Pin(Secret[int]): ...
 
 
+@dataclasses.dataclass
+class Hashed:
+    password: dataclasses.InitVar[SecretStr]
+
+
 class Keys(BaseModel, extra="allow"):
     __pydantic_extra__: dict[str, SecretStr]
 
@@ -103,6 +108,7 @@ class SecretReference:
         (Secret[str], PLAIN, [""]),
         (Secret[list[str]] | None, [PLAIN], [""]),
         (Pin, 1234, [""]),
+        (Hashed, {"password": PLAIN}, [".password"]),
         (Keys, {"stripe": PLAIN}, [".stripe"]),
         (TypeAliasType("Key", Annotated[SecretStr | None, "note"]), PLAIN, [""]),
         (SecretStr | SecretBytes | Login, PLAIN, [""]),

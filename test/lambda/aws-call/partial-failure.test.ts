@@ -51,6 +51,18 @@ describe('a creation', () => {
     expect(await aResource().create({ create: publish('one', options) })).toMatchObject({ status });
   });
 
+  test.each([
+    ['SUCCESS', 'every entry', { Successful: { member: [{ Id: 'a' }] } }],
+    ['SUCCESS', 'one entry', { Successful: { member: [{ Id: 'a' }] }, ...failWith('InternalError') }],
+    ['FAILED', 'no entry', failWith('InternalError')],
+  ])("with the manual's expect ends in %s if %s succeeds", async (status, _entries, response) => {
+    respond(response);
+
+    const result = await aResource().create({ create: publish('one', { expect: [{ path: 'Successful.0.Id' }] }) });
+
+    expect(result).toMatchObject({ status });
+  });
+
   test('shows only the codes if an output is secret', async () => {
     respond(failWith('InternalError'));
 

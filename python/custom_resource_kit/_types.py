@@ -75,6 +75,18 @@ def read_hints(hint: Any) -> dict[str, Any]:
     return {name: substitute(one, given) for name, one in hints.items()}
 
 
+def read_extra_hint(model: Any) -> Any:
+    """Returns the type of a model's undeclared keys: https://docs.pydantic.dev/latest/concepts/models/#extra-data"""
+    hint = read_hints(model).get("__pydantic_extra__")
+    # `Page[int]` is a subclass of `Page`, and inherits the hint with its variables.
+    for base in reversed(model.__mro__):
+        generic = getattr(base, "__pydantic_generic_metadata__", {})
+        if origin := generic.get("origin"):
+            variables = origin.__pydantic_generic_metadata__["parameters"]
+            hint = substitute(hint, dict(zip(variables, generic["args"], strict=False)))
+    return typing.get_args(hint)[1] if typing.get_origin(hint) is dict and typing.get_args(hint) else Any
+
+
 @functools.lru_cache(maxsize=1024)
 def _evaluate_hints(owner: Any) -> dict[str, Any]:
     variables = {one.__name__: one for one in getattr(owner, "__type_params__", ())} or None

@@ -26,7 +26,7 @@ from functools import cached_property, partial
 from typing import Any, Literal
 
 from ._fields import Config, Field, Route, follow, list_field_names, list_fields, match_routes
-from ._types import is_model, is_named_tuple, is_root_model, is_union, read_hints, unwrap
+from ._types import is_model, is_named_tuple, is_root_model, is_union, read_extra_hint, unwrap
 
 SCALARS = (str, bool, int, float, types.NoneType)
 
@@ -98,14 +98,9 @@ class Node:
 
     @cached_property
     def extra_hint(self) -> Any:
-        """The type of the undeclared keys that a model keeps, or None if it keeps none.
-
-        https://docs.pydantic.dev/latest/concepts/models/#extra-data
-        """
-        if self.form != "class" or not is_model(self.origin) or self.origin.model_config.get("extra") != "allow":
-            return None
-        hint = read_hints(self.kind).get("__pydantic_extra__")
-        return typing.get_args(hint)[1] if typing.get_origin(hint) is dict and typing.get_args(hint) else Any
+        """The type of the undeclared keys that a model keeps, or None if it keeps none."""
+        is_open = self.form == "class" and is_model(self.origin) and self.origin.model_config.get("extra") == "allow"
+        return read_extra_hint(self.kind) if is_open else None
 
     @property
     def extras(self) -> list[Node]:

@@ -1,7 +1,7 @@
 """Values that pydantic reads in a way of its own. The stack passes 365 days, and the default is 1."""
 
 import dataclasses
-from typing import Annotated, Any
+from typing import Annotated, Any, Generic, TypeVar
 
 import pytest
 from custom_resource_kit.testing import DeploymentFailed
@@ -83,6 +83,31 @@ def test_a_typed_extra_gets_its_value_and_a_field_in_another_spelling_is_no_extr
     rules = parse(Rules, {"dailyLogs": {"keepDays": 365}, "ownerName": "ann"})
 
     assert (rules.model_extra, rules.owner_name) == ({"dailyLogs": Rule(365)}, "ann")
+
+
+T = TypeVar("T")
+U = TypeVar("U")
+
+
+class Named(BaseModel, Generic[T], extra="allow"):
+    __pydantic_extra__: dict[str, T]
+
+
+class NamedLists(Named[list[U]], Generic[U]): ...
+
+
+@pytest.mark.parametrize(
+    ("kind", "given", "expected"),
+    [
+        (Named[Rule], {"keepDays": 365}, {"keep_days": 365}),
+        (NamedLists[Rule], [{"keepDays": 365}], [{"keep_days": 365}]),
+    ],
+)
+def test_a_generic_extra_gets_its_value(kind: type, given: object, expected: object) -> None:
+    # pydantic 2.8 ignores the argument, and returns a dict.
+    rules = pydantic.TypeAdapter(Rule | list[Rule])
+
+    assert rules.validate_python(parse(kind, {"logs": given}).logs) == rules.validate_python(expected)
 
 
 def test_a_typed_extra_of_an_outdated_model_is_an_instance() -> None:

@@ -90,8 +90,8 @@ class Hashed:
     password: dataclasses.InitVar[SecretStr]
 
 
-class Keys(BaseModel, extra="allow"):
-    __pydantic_extra__: dict[str, SecretStr]
+class Keys(BaseModel, Generic[T], extra="allow"):
+    __pydantic_extra__: dict[str, T]
 
 
 @dataclasses.dataclass
@@ -109,7 +109,7 @@ class SecretReference:
         (Secret[list[str]] | None, [PLAIN], [""]),
         (Pin, 1234, [""]),
         (Hashed, {"password": PLAIN}, [".password"]),
-        (Keys, {"stripe": PLAIN}, [".stripe"]),
+        (Keys[SecretStr], {"stripe": PLAIN}, [".stripe"]),
         (TypeAliasType("Key", Annotated[SecretStr | None, "note"]), PLAIN, [""]),
         (SecretStr | SecretBytes | Login, PLAIN, [""]),
         (SecretStr, f"postgres://ann:{PLAIN}@{TOKEN}", [""]),

@@ -34,7 +34,8 @@ const OWN_NAMES: readonly (readonly [action: RegExp, field: string])[] = [
   [/^RestoreAnalysis$/i, 'RestorationFailedFolderArns'],
 ];
 const COUNT = /^Failed\w*Count$/;
-const ENTRY_FIELDS = [FAILURES, RESULTS, COUNT];
+/** The fields that only a response with entries has. */
+const ENTRY_FIELDS = [FAILURES, COUNT, /^successful/i];
 
 /** Like lookups, these change nothing, and their errors are findings. */
 const INSPECTS = /^(?:Batch)?(?:Check|Classify|Detect|Get|IsAuthorized|Render|Retrieve|Test|Validate)/i;
@@ -66,7 +67,7 @@ export function listFailedEntries(call: SentCall, response: unknown): FailedEntr
   return counts.map((field) => parseEntry(field, String(fields[field])));
 }
 
-/** Whether a call's `expect` may accept a failed entry: it is empty, reads such entries, or belongs to a batch. */
+/** Whether a call's `expect` may accept a failed entry: it is empty, reads entries, or belongs to a batch. */
 export function mayAcceptEntries({ action, expect }: SentChange): boolean {
   if (expect === undefined || expect.some(({ path, empty }) => empty && isFailureList(path))) return false;
 

@@ -318,6 +318,8 @@ test.each([
   ['createMembers', [{ path: 'UnprocessedAccounts.*.Result', values: ['exists'] }], true],
   ['createMembers', [{ path: 'UnprocessedAccounts', empty: true }], false],
   ['batchCreateFindings', [{ path: 'findings' }], true],
+  ['enableFastSnapshotRestores', [{ path: 'Successful.0.SnapshotId' }], true],
+  ['createStream', [{ path: 'Status', values: ['ACTIVE'] }], false],
   ['createAlias', [{ path: 'Name', values: ['live'] }], false],
 ])('%s with the expect %j may accept an entry: %s', (action, checks, isAccepted) => {
   expect(mayAcceptEntries({ service: 'any', action, expect: checks })).toBe(isAccepted);

@@ -90,7 +90,7 @@ class OutdatedParser(Parser):
             instance = fill_record(kind, members)
 
         # A hook may fail for a field that is None. `model_post_init` also sets the private attributes.
-        variables = [members.get(name) for name in list_init_variables(kind)]
+        variables = [members[name] for name in list_init_variables(kind) if name in vars(parsed)]
         attempt(lambda: instance.model_post_init(None) if is_model(kind) else instance.__post_init__(*variables))
         for one in list_validators(kind, "model_validators").values():
             if one.info.mode == "after":

@@ -55,8 +55,6 @@ class Parser:
     def parse(self, node: Node) -> Any:
         if node.config is not None or (is_model(node.origin) and (node.takes_value or node.form == "wrapper")):
             return self._parse_model(node if node.config is not None else replace(node, hint=node.kind))
-        if node.takes_value and _chooses_again(node):
-            return self._parse_model(replace(node, config=getattr(node.origin, "__pydantic_config__", {})))
         if not _is_known(node):
             self.issues.append(_describe_unknown(node))
             return node.value
@@ -135,7 +133,7 @@ class Parser:
         members = {}
         for child in node.children:
             if child.value is not MISSING:
-                members[child.field.name] = self.parse(child)
+                members[child.field.name] = self.parse(self._hand_over(child, node.origin))
             elif child.field.is_required:
                 members[child.field.name] = None
                 # jsii omits None from a dict, so a missing value stands for it.
@@ -146,6 +144,14 @@ class Parser:
         if is_named_tuple(node.origin):
             return node.origin(**members)
         return self._construct(node, members) if dataclasses.is_dataclass(node.origin) else members
+
+    def _hand_over(self, child: Node, owner: Any) -> Node:
+        """A pydantic dataclass chooses in a union again, and its class would drop the keys of another spelling."""
+        if not hasattr(owner, "__pydantic_validator__") or not any(map(_has_class_and_dict, list_types(child))):
+            return child
+
+        handed = replace(child, config=getattr(owner, "__pydantic_config__", {}))
+        return child if Renamer().rename(handed) == child.value else handed
 
     def _construct(self, node: Node, members: dict[str, object]) -> object:
         # Its constructor would take the default in silence.
@@ -167,15 +173,10 @@ class Parser:
         return node.value
 
 
-def _chooses_again(node: Node) -> bool:
-    """Whether a pydantic dataclass could turn the dict that this parser chooses in a union into a class."""
-    inner = list_types(node) if hasattr(node.origin, "__pydantic_validator__") else ()
-    unions = (list_leaves(one) for one in inner if one.form == "union" and one.config is None)
-    return any(
-        any(one.form == "class" for one in members)
-        and any(one.form == "mapping" or one.kind in (Any, object) for one in members)
-        for members in unions
-    )
+def _has_class_and_dict(node: Node) -> bool:
+    members = list_leaves(node) if node.form == "union" and node.config is None else []
+    takes_dict = any(one.form == "mapping" or one.kind in (Any, object) for one in members)
+    return takes_dict and any(one.form == "class" for one in members)
 
 
 def fill_record(kind: Any, members: Mapping[str, object]) -> Any:

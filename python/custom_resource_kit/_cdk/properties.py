@@ -153,6 +153,9 @@ class _ParserOfTokens(Parser):
         members = [one for one in union.children if one.takes_value]
         return members if contains_token(union.value) else super()._list_candidates(union)
 
+    def _hand_over(self, child: Node, owner: Any) -> Node:
+        return child if contains_token(child.value) else super()._hand_over(child, owner)
+
     def _construct(self, node: Node, members: dict[str, object]) -> object:
         has_token = contains_token(convert_to_json(members))
         return members if has_token else super()._construct(node, members)

@@ -1,7 +1,7 @@
 """Values that pydantic reads in a way of its own. The stack passes 365 days, and the default is 1."""
 
 import dataclasses
-from typing import Annotated, Any, Generic, TypeVar
+from typing import Annotated, Any, Generic, Literal, TypeVar
 
 import pytest
 from custom_resource_kit.testing import DeploymentFailed
@@ -70,6 +70,18 @@ def test_the_hook_of_an_outdated_dataclass_gets_its_init_var() -> None:
     assert delete(create_model("Properties", rule=(outdated, ...)), {"rule": {"keepDays": 2}}).rule.hours == 48
 
 
+def test_a_hook_does_not_get_none_for_a_new_init_var() -> None:
+    @dataclasses.dataclass
+    class Database:
+        name: str
+        stage: dataclasses.InitVar[str]
+
+        def __post_init__(self, stage: str) -> None:
+            self.name = f"{stage}-{self.name}"
+
+    assert delete(create_model("Properties", db=(Database, ...)), {"db": {"name": "shop"}}).db.name == "shop"
+
+
 def test_an_init_var_that_the_stack_omits_keeps_its_default() -> None:
     assert parse(Computed, {"other": 1}).hours == 24
 
@@ -132,6 +144,13 @@ def test_a_union_with_a_dict_keeps_its_value_in_a_pydantic_dataclass(
     kind = pydantic.dataclasses.dataclass(dataclasses.make_dataclass("Properties", [("rule", hint)]))
 
     assert parse(kind, {"rule": given}).rule == expected
+
+
+def test_such_a_union_does_not_change_how_the_other_fields_are_parsed() -> None:
+    fields = [("rule", Rule | dict), ("note", str | None), ("tier", Literal[1, 2])]
+    kind = pydantic.dataclasses.dataclass(dataclasses.make_dataclass("Properties", fields))
+
+    assert parse(kind, {"rule": {"keepDays": 365}, "tier": "2"}) == kind(Rule(365), None, 2)
 
 
 def test_an_outdated_pydantic_dataclass_with_such_a_union_has_instances() -> None:

@@ -67,14 +67,15 @@ export class EmulatedResources {
 
   /** A `FailureRule`, which runs before each operation. */
   async findConflict(request: ResourceOperation): Promise<string | undefined> {
-    const { operation, stackName, logicalId, type } = request;
+    const { operation, stackName, nameInEmulator, logicalId, type } = request;
     if (operation === 'Update' || !isEmulated(type)) return undefined;
 
-    const resource = { stack: { stackName, region: this.regions.get(stackName) ?? '' }, logicalId, type };
+    const stack = { stackName, nameInEmulator, region: this.regions.get(stackName) ?? '' };
+    const resource = { stack, logicalId, type };
     if (operation === 'Delete') return this.empty(resource).then(() => undefined);
 
     const existing =
-      (await this.emulator.find(resource)) ?? (await findTakenName(this.emulator, resource.stack.region, request));
+      (await this.emulator.find(resource)) ?? (await findTakenName(this.emulator, stack.region, request));
     if (existing === undefined) this.created.push(resource);
     else this.conflict ??= `${logicalId} (${type}) already exists in the emulator, as "${existing}".`;
     return existing === undefined ? undefined : this.obstacle;

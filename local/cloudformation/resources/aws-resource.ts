@@ -7,9 +7,9 @@
  *
  * Limits: an emulator deletes a replaced resource immediately, not in the cleanup of the stack's update.
  */
-import { emulate, Emulated, Emulation } from './emulator/emulate';
+import { emulate, Emulation, toStandIn } from './emulator/emulate';
 import { Emulator } from './emulator/emulator';
-import { EmulatorRejection } from './emulator/emulator-stack';
+import { describeRejection } from './emulator/emulator-stack';
 import { arn, generateName, findGivenName, toRef } from './names';
 import { findRepeatedProperty } from './repeated-property';
 import {
@@ -63,6 +63,8 @@ export interface ResourceOperation {
   readonly operation: 'Create' | 'Update' | 'Delete';
   readonly phase: Phase;
   readonly stackName: string;
+  /** @internal */
+  readonly nameInEmulator?: string;
   readonly logicalId: string;
   readonly type: string;
   /** Evaluated properties. */
@@ -138,7 +140,7 @@ export class AwsResourceProvider implements ResourceProvider {
   ): Promise<Outcome> {
     const {
       phase,
-      stack: { stackName },
+      stack: { stackName, nameInEmulator },
       logicalId,
       type,
       properties,
@@ -152,7 +154,7 @@ export class AwsResourceProvider implements ResourceProvider {
     });
 
     try {
-      const ruleResult = failures({ operation, phase, stackName, logicalId, type, properties });
+      const ruleResult = failures({ operation, phase, stackName, nameInEmulator, logicalId, type, properties });
       const reason = await Promise.race([ruleResult, cancellation]);
       if (reason !== undefined) return rejectOperation(reason);
       return await work();
@@ -167,8 +169,7 @@ export class AwsResourceProvider implements ResourceProvider {
     const attributes = 'attributes' in request ? request.attributes : {};
 
     const result = await local.result?.(request);
-    const asStandIn = (error: unknown): Emulated => ({ standIn: describeRejection(error, 'resource') });
-    const real = emulator && (await emulate(emulation, emulator).catch(asStandIn));
+    const real = emulator && (await emulate(emulation, emulator).catch(toStandIn));
     const success: Success = { ok: true, physicalId: standInId, attributes, noEcho: false, ...result, ...real };
     local.put?.({ ...request, physicalId: success.physicalId });
 
@@ -179,7 +180,7 @@ export class AwsResourceProvider implements ResourceProvider {
     const physicalId = real?.physicalId;
     return physicalId === undefined
       ? rejectOperation(success.standIn)
-      : { ok: false, reason: success.standIn, physicalId };
+      : { ok: false, reason: success.standIn, physicalId, takenOver: success.takenOver };
   }
 
   private identity(request: ResourceRequest): Value | undefined {
@@ -193,10 +194,4 @@ export class AwsResourceProvider implements ResourceProvider {
     const name = findGivenName(type, properties) ?? generateName(stack, logicalId, this.settings.ids.suffix());
     return toRef(type, name, stack);
   }
-}
-
-/** @throws the error itself, unless it is a rejection by the emulator */
-function describeRejection(error: unknown, what: 'resource' | 'deletion'): string {
-  if (error instanceof EmulatorRejection) return `The emulator rejected the ${what}: ${error.message}`;
-  throw error;
 }

@@ -43,7 +43,7 @@ export interface ResourceDeletion extends ResourceRequest, Pick<ResourceState, '
 
 export type Outcome = Success | Failure;
 
-export interface Success {
+export interface Success extends Pick<ResourceState, 'takenOver'> {
   readonly ok: true;
   readonly physicalId: string;
   readonly attributes: ValueObject;
@@ -54,7 +54,7 @@ export interface Success {
   readonly note?: string;
 }
 
-export interface Failure {
+export interface Failure extends Pick<ResourceState, 'takenOver'> {
   readonly ok: false;
   readonly reason: string;
   /** The ID for a Delete or a later Update. It is absent if nothing was created, or if the ID did not change. */

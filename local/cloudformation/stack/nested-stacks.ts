@@ -164,6 +164,7 @@ export class NestedStackProvider implements ResourceProvider {
       accountId,
       appAccountId,
       stackName,
+      nameInEmulator: `${parent.nameInEmulator ?? parentName}-${logicalId}-nested`,
       stackId: `${parentId.slice(0, parentId.indexOf(':stack/'))}:stack/${stackName}/${ids.uuid()}`,
     };
   }

@@ -11,6 +11,7 @@ import { Plan, PlannedResource } from './plan';
 import { createStackScope } from './scope';
 import { describeSsmStandIns, SsmSource, resolveSsmReferences } from './ssm-parameters';
 import { ResourceState, StackState } from './stack-state';
+import { emptiesTakenOverThing, KEPT_FOR_EARLIER_DEPLOYMENT } from './takeovers';
 import { getErrorMessage } from '../../shared/json';
 import {
   LOCAL_PREFIX,
@@ -77,7 +78,7 @@ export interface UpdateResult {
   readonly reason?: string;
 }
 
-type Thing = Pick<ResourceState, 'physicalId' | 'createFailed' | 'attempted' | 'erased'> &
+type Thing = Pick<ResourceState, 'physicalId' | 'createFailed' | 'attempted' | 'erased' | 'takenOver'> &
   Partial<Pick<Success, 'attributes' | 'noEcho' | 'standIn' | 'note'>>;
 
 /** The prefix of a resource's statuses. It is `UPDATE_ROLLBACK` if the resource is rolled back without its stack. */
@@ -112,7 +113,8 @@ export class StackOperation {
     const outcome = await this.unlessClosed(this.settings.registry(resource.type).create(request));
     const { physicalId } = outcome;
     const createFailed = !outcome.ok || undefined;
-    if (physicalId !== undefined) this.hold(wanted, { ...outcome, physicalId, createFailed });
+    const takenOver = outcome.takenOver ?? (emptiesTakenOverThing(wanted, this.stack) || undefined);
+    if (physicalId !== undefined) this.hold(wanted, { ...outcome, physicalId, createFailed, takenOver });
 
     if (!outcome.ok) {
       this.resourceStatus(resource, 'CREATE_FAILED', outcome);
@@ -199,6 +201,8 @@ export class StackOperation {
    */
   async delete(thing: ResourceState, phase: Phase): Promise<string | undefined> {
     const { physicalId } = thing;
+    if (thing.takenOver) return void this.skipDelete(thing, LOCAL_PREFIX + KEPT_FOR_EARLIER_DEPLOYMENT);
+
     this.resourceStatus(thing, 'DELETE_IN_PROGRESS', { physicalId });
 
     const request = { ...this.prepare(thing, 'DELETE_IN_PROGRESS', physicalId), phase };
@@ -206,7 +210,7 @@ export class StackOperation {
 
     const hasFailedRollback = !outcome.ok && phase === 'rollback';
     const note = hasFailedRollback ? explainSkippedDelete(thing, outcome.reason, this.events) : undefined;
-    if (note !== undefined) return void this.resourceStatus(thing, 'DELETE_SKIPPED', { physicalId, reason: note });
+    if (note !== undefined) return void this.skipDelete(thing, note);
 
     const reason = outcome.ok ? describeDifferences(outcome) : outcome.reason;
     this.resourceStatus(thing, outcome.ok ? 'DELETE_COMPLETE' : 'DELETE_FAILED', { physicalId, reason });
@@ -228,8 +232,8 @@ export class StackOperation {
     });
   }
 
-  skipDelete(thing: ResourceState): void {
-    this.resourceStatus(thing, 'DELETE_SKIPPED', { physicalId: thing.physicalId });
+  skipDelete(thing: ResourceState, reason?: string): void {
+    this.resourceStatus(thing, 'DELETE_SKIPPED', { physicalId: thing.physicalId, reason });
   }
 
   /** Whether the template now reads an attribute that the provider has not been asked for. */
@@ -246,7 +250,8 @@ export class StackOperation {
   /** Records the thing under the resource's logical ID. The resource's properties must be evaluated. */
   private hold(resource: PlannedResource, thing: Thing): void {
     const { physicalId, attributes = {}, noEcho = false, createFailed, attempted, erased } = thing;
-    const held = { ...resource, physicalId, attributes, noEcho, createFailed, attempted, erased };
+    const takenOver = thing.takenOver ?? this.stack.resources.get(resource.logicalId)?.takenOver;
+    const held = { ...resource, physicalId, attributes, noEcho, createFailed, attempted, erased, takenOver };
     this.stack.resources.set(resource.logicalId, held);
   }
 

@@ -14,6 +14,7 @@ import { checkSkipped, rollBackUpdate } from './roll-back-update';
 import { toAppStack } from './select-stack';
 import { createPlanWithSsm } from './ssm-parameters';
 import { isPaused, createStackState, StackState } from './stack-state';
+import { confirmTakeovers } from './takeovers';
 import { updateStack } from './update-stack';
 import { listNewRetained } from './without-rollback';
 import { findPartition } from '../../shared/partitions';
@@ -247,7 +248,9 @@ export class StackSimulator {
       retainExceptOnCreate,
     };
 
-    return toStackResult(root, events, await work(new StackOperation(root, settings, events)));
+    const failure = await work(new StackOperation(root, settings, events));
+    if (root.status === 'CREATE_COMPLETE' || root.status === 'UPDATE_COMPLETE') confirmTakeovers(root, this.save());
+    return toStackResult(root, events, failure);
   }
 }
 

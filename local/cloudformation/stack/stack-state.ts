@@ -15,6 +15,8 @@ export interface ResourceState extends PlannedResource {
   readonly erased?: readonly string[];
   /** Its Create failed, so a retry creates it again. */
   readonly createFailed?: true;
+  /** The thing is from an earlier deployment, and no deployment of this stack has succeeded since. See `takeovers.ts`. */
+  readonly takenOver?: true;
   /** Properties of an Update that failed and was not rolled back. */
   readonly attempted?: ValueObject;
 }

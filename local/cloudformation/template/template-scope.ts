@@ -21,6 +21,13 @@ export interface StackIdentity {
    * stacks never get one, because a changed ARN could replace a thing or run a job again.
    */
   readonly appAccountId?: string;
+  /**
+   * A nested stack's name without its random part. Under another name, an emulator would create a table again, and
+   * empty it. Versions before 0.12.0 did not save it.
+   *
+   * @default - `stackName`
+   */
+  readonly nameInEmulator?: string;
 }
 
 export function createTemplateScope({ mappings }: Template, parameters: ParameterValues, stack: StackIdentity): Scope {

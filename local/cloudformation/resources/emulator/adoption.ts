@@ -8,12 +8,14 @@
  * | is that of the same resource, from any deployment         | takes it over, so that no state file is needed   |
  * | is any other                                              | fails                                            |
  *
+ * `takeovers.ts` keeps a failed deployment from deleting what it has taken over.
+ *
  * A rollback is never stopped, because it returns to a thing that the stack had.
  */
 import { findTakenName, identify, isReportedMissing } from './emulated-names';
 import { Emulator } from './emulator';
 import { declare } from './emulator-differences';
-import { deriveStackName, EmulatorRejection, EmulatorStack, isSameResource } from './emulator-stack';
+import { EmulatorRejection } from './emulator-stack';
 import { ResourceRequest } from '../resource-provider';
 
 /** How services reject a name that is taken. The last is that of an ECS service. */
@@ -33,40 +35,28 @@ export async function rejectAdoption(request: ResourceRequest, emulator: Emulato
   const name = await findTakenName(emulator, stack.region, { type: resource.Type, properties: resource.Properties });
   if (name === undefined) return;
 
-  const holdsName = async (candidate: EmulatorStack): Promise<boolean> =>
-    identify(await candidate.readResource()) === identify(resource);
-  if (await holdsName(emulator.getStack(request))) return;
-  for (const earlier of await listEarlierStacks(request, emulator)) {
-    if (await holdsName(earlier)) return;
-  }
-
-  throw new Error(`${name} ${ALREADY_EXISTS} ${FIX}`);
+  const earlier = await emulator.getStack(request).readResource();
+  if (identify(earlier) !== identify(resource)) throw new Error(`${name} ${ALREADY_EXISTS} ${FIX}`);
 }
 
-/** The stack of a retained resource outlives a thing that the user deletes, and would then report it as created. */
-export async function forgetDeletedThing(request: ResourceRequest, emulator: Emulator): Promise<void> {
+/**
+ * The stack of a retained resource outlives a thing that the user deletes, and would then report it as created.
+ *
+ * @returns whether it has deleted the stack
+ */
+export async function forgetDeletedThing(request: ResourceRequest, emulator: Emulator): Promise<boolean> {
   const stack = emulator.getStack(request);
   const earlier = await stack.readResource();
-  if (earlier === undefined || identify(earlier) !== identify(declare(request.type, request.properties))) return;
+  if (earlier === undefined || identify(earlier) !== identify(declare(request.type, request.properties))) return false;
 
-  if (await isReportedMissing(emulator, request.stack.region, earlier)) await stack.delete();
+  const isMissing = await isReportedMissing(emulator, request.stack.region, earlier);
+  if (isMissing) await stack.delete();
+  return isMissing;
 }
 
 /** Fails a new resource whose name the emulator rejects. As a stand-in, it would lead functions to the other thing. */
-export async function rejectConflict(error: unknown, request: ResourceRequest, emulator: Emulator): Promise<void> {
-  if (request.phase === 'rollback' || !(error instanceof EmulatorRejection)) return;
-  if (!NAME_CONFLICT.test(error.message)) return;
+export function rejectConflict(error: unknown, { phase, logicalId }: ResourceRequest): void {
+  if (phase === 'rollback' || !(error instanceof EmulatorRejection) || !NAME_CONFLICT.test(error.message)) return;
 
-  for (const earlier of await listEarlierStacks(request, emulator)) {
-    if ((await earlier.readResource()) !== undefined) return;
-  }
-
-  throw new Error(`${request.logicalId} ${ALREADY_EXISTS} ${FIX} The emulator reports: ${error.message}`);
-}
-
-/** Lists the resource's stacks from the deployments in which its nested stack had another name. */
-async function listEarlierStacks(request: ResourceRequest, emulator: Emulator): Promise<readonly EmulatorStack[]> {
-  const own = deriveStackName(request);
-  const stacks = await emulator.listStacks(request.stack.region);
-  return stacks.filter(({ name }) => name !== own && isSameResource(name, own));
+  throw new Error(`${logicalId} ${ALREADY_EXISTS} ${FIX} The emulator reports: ${error.message}`);
 }

@@ -14,7 +14,15 @@ import { forgetDeletedThing, rejectAdoption, rejectConflict } from './adoption';
 import { findTakenName } from './emulated-names';
 import { Emulator } from './emulator';
 import { allowPlainHttp, correctValue, declare, getCorrection } from './emulator-differences';
-import { Declaration, deriveStackName, EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
+import {
+  Declaration,
+  deriveStackName,
+  describeRejection,
+  EmulatorRejection,
+  findPhysicalId,
+  Outputs,
+  toGetAtt,
+} from './emulator-stack';
 import { describeLostData, hasNewKeys } from './lost-data';
 import { arn, findGivenName } from '../names';
 import { ResourceRequest, ResourceUpdate, Success } from '../resource-provider';
@@ -37,7 +45,7 @@ export interface Emulation {
 }
 
 /** The ID and the attributes are absent if the emulator has done nothing. */
-export type Emulated = Partial<Pick<Success, 'physicalId' | 'attributes' | 'standIn' | 'note'>>;
+export type Emulated = Partial<Pick<Success, 'physicalId' | 'attributes' | 'standIn' | 'note' | 'takenOver'>>;
 
 /** Deploys the resource, with these outputs besides those that every deployment has. */
 type Deploy = (outputs?: Readonly<Record<string, Value>>) => Promise<Outputs>;
@@ -60,10 +68,17 @@ export async function emulate(emulation: Emulation, emulator: Emulator): Promise
   }
 
   await rejectAdoption(request, emulator);
-  if ('physicalId' in request || before === undefined) return put(emulation, emulator, before);
+  if ('physicalId' in request) return put(emulation, emulator, before);
 
-  await forgetDeletedThing(request, emulator);
-  return put(emulation, emulator, await emulator.getStack(request).read());
+  const isGone = before === undefined || (await forgetDeletedThing(request, emulator));
+  const earlier = isGone ? undefined : before;
+  const created = await put(emulation, emulator, earlier).catch(toStandIn);
+  return findPhysicalId(earlier) === undefined ? created : { ...created, takenOver: true };
+}
+
+/** @throws the error itself, unless it is a rejection by the emulator */
+export function toStandIn(error: unknown): Emulated {
+  return { standIn: describeRejection(error, 'resource') };
 }
 
 /**
@@ -108,7 +123,7 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
   const { Ref: ref } = await deploy().catch(async (error: unknown) => {
     // moto keeps the stack of a resource that it rejects, and would treat the next attempt as an update.
     if (before === undefined) await stack.delete().catch(() => undefined);
-    if (oldId === undefined) await rejectConflict(error, request, emulator);
+    if (oldId === undefined) rejectConflict(error, request);
     throw error;
   });
   if (ref !== undefined) return complete(emulation, emulator, { before, ref, deploy });

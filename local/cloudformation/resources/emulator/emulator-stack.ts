@@ -16,21 +16,21 @@ const POLL_MS = 25;
 const MAX_NAME_LENGTH = 128;
 const HASH_LENGTH = 8;
 
-/** The random part of a nested stack's name. Twelve digits are an account ID. */
-const SUFFIX = /-(?!\d{12})[A-Z\d]{12}(?=-)/g;
-
-/** The hash, and any part of a suffix before it. */
-const SHORTENED_END = /(?:-[A-Z\d]{0,12})?-[a-f\d]+$/;
-
 /** The logical ID of the stack's only resource. */
 const RESOURCE = 'Resource';
 
 /** The emulator rejected a request. An emulator that cannot be reached causes a plain `Error` instead. */
 export class EmulatorRejection extends Error {}
 
+/** @throws the error itself, unless it is a rejection by the emulator */
+export function describeRejection(error: unknown, what: 'resource' | 'deletion'): string {
+  if (error instanceof EmulatorRejection) return `The emulator rejected the ${what}: ${error.message}`;
+  throw error;
+}
+
 /** Identifies a resource's stack in the emulator. */
 export interface EmulatedResource {
-  readonly stack: Pick<ResourceRequest['stack'], 'stackName' | 'region'>;
+  readonly stack: Pick<ResourceRequest['stack'], 'stackName' | 'nameInEmulator' | 'region'>;
   readonly logicalId: string;
 }
 
@@ -157,16 +157,9 @@ export class EmulatorStack {
 }
 
 export function deriveStackName({ stack, logicalId }: EmulatedResource): string {
-  const name = `${stack.stackName}-${logicalId}`;
+  const name = `${stack.nameInEmulator ?? stack.stackName}-${logicalId}`;
   if (name.length <= MAX_NAME_LENGTH) return name;
   return `${name.slice(0, MAX_NAME_LENGTH - HASH_LENGTH - 1)}-${sha256(name).slice(0, HASH_LENGTH)}`;
-}
-
-/** Whether two stack names differ only in the random suffixes of nested stacks, and in the hash of a shortened name. */
-export function isSameResource(a: string, b: string): boolean {
-  const mask = (name: string): string =>
-    name.length < MAX_NAME_LENGTH ? name.replace(SUFFIX, '-') : name.replace(SHORTENED_END, '').replace(SUFFIX, '-');
-  return mask(a) === mask(b);
 }
 
 /** Returns the value of an output that reads an attribute of the resource. */

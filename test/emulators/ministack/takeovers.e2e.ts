@@ -1,0 +1,170 @@
+/** A deployment that fails never deletes what an earlier one, without its state, has left in the emulator. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { DynamoDB } from '@aws-sdk/client-dynamodb';
+import { S3 } from '@aws-sdk/client-s3';
+import { CfnWaitConditionHandle, NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
+import { Bucket } from 'aws-cdk-lib/aws-s3';
+import { settled } from './support/emulator';
+import { UserProject } from '../../docs/readme/user-project';
+import { synthesize } from '../../examples/support';
+import { BucketEmptier } from 'cdk-custom-resource-kit';
+import {
+  LocalCloudFormation,
+  type LocalCloudFormationOptions,
+  type StackResult,
+  succeeded,
+} from 'cdk-custom-resource-kit/local';
+
+const emulator = process.env.AWS_ENDPOINT_URL ?? '';
+const [dynamodb, s3] = [new DynamoDB(), new S3({ forcePathStyle: true })];
+const removalPolicy = RemovalPolicy.DESTROY;
+
+const project = new UserProject();
+afterAll(() => project.remove());
+
+let tests = 0;
+/** The name of the test's stack, and of its table or bucket. */
+let name: string;
+beforeEach(() => {
+  tests += 1;
+  name = `takeover-${process.pid}-${tests}`;
+});
+
+const opened: LocalCloudFormation[] = [];
+afterEach(async () => Promise.all(opened.splice(0).map(async (cloudFormation) => cloudFormation.close())));
+
+const anApp = (define: (stack: Stack) => unknown): string => synthesize((app) => void define(new Stack(app, name)));
+
+const addTable = (scope: Stack, id: string, tableName?: string, readCapacity = 1): Table =>
+  new Table(scope, id, {
+    tableName,
+    readCapacity,
+    removalPolicy,
+    partitionKey: { name: 'id', type: AttributeType.STRING },
+  });
+
+/** Each has its own state, like a command without `--state`. */
+function open(assembly: string, options: LocalCloudFormationOptions = {}): LocalCloudFormation {
+  const cloudFormation = new LocalCloudFormation(assembly, { emulator, pauseScale: 0.02, ...options });
+  opened.push(cloudFormation);
+  return cloudFormation;
+}
+
+/** Deploys the app once, and puts an item into its table. */
+async function deployAndFill(assembly: string): Promise<string> {
+  const { events } = succeeded(await open(assembly).deploy());
+  const TableName = events.find(({ type, physicalId }) => type === 'AWS::DynamoDB::Table' && physicalId)?.physicalId;
+  await dynamodb.putItem({ TableName, Item: { id: { S: '1' } } });
+  return TableName ?? '';
+}
+
+const countItems = async (TableName: string) => (await dynamodb.scan({ TableName })).Count;
+
+const listKept = ({ events }: StackResult) =>
+  events.filter(({ reason }) => reason?.includes('An earlier deployment had')).map(({ physicalId }) => physicalId);
+
+describe.each<[string, (stack: Stack) => Table]>([
+  ['a named table', (stack) => addTable(stack, 'Orders', name)],
+  ['a table without a name', (stack) => addTable(stack, 'Orders')],
+  ['a named table in a nested stack', (stack) => addTable(new NestedStack(stack, 'Data'), 'Orders', name)],
+  ['a table without a name in a nested stack', (stack) => addTable(new NestedStack(stack, 'Data'), 'Orders')],
+])('%s', (_, define) => {
+  test('survives the rollback of a later creation, which deletes only what is new', async () => {
+    const table = await deployAndFill(anApp(define));
+    const second = open(anApp((stack) => [define(stack), addTable(stack, 'Added', `${name}-added`)]));
+
+    const result = await second.deploy(name, { forceRollback: true });
+
+    expect([result.status, listKept(result), await countItems(table)]).toEqual(['ROLLBACK_COMPLETE', [table], 1]);
+    await expect(countItems(`${name}-added`)).rejects.toThrow(/not found/i);
+  });
+
+  test('survives the rollback of an update that adds it', async () => {
+    const assembly = anApp(define);
+    const table = await deployAndFill(assembly);
+    const second = open(anApp((stack) => addTable(stack, 'Other')));
+    succeeded(await second.deploy());
+
+    const { status } = await second.deploy(name, { assembly, forceRollback: true });
+
+    expect([status, await countItems(table)]).toEqual(['UPDATE_ROLLBACK_COMPLETE', 1]);
+  });
+
+  test('keeps its items in a deployment that succeeds, and is then deleted with the stack', async () => {
+    const assembly = anApp(define);
+    const table = await deployAndFill(assembly);
+    const second = open(assembly);
+    await second.deploy(name, { forceRollback: true });
+    succeeded(await second.deploy());
+    expect(await countItems(table)).toBe(1);
+
+    succeeded(await second.destroy());
+
+    await expect(countItems(table)).rejects.toThrow(/not found/i);
+  });
+});
+
+test.each(['rollback', 'destroy'] as const)(
+  'a table survives failed attempts without rollback, and then a %s from the state file',
+  async (command) => {
+    const withCapacity = (capacity: number): string =>
+      anApp((stack) => addTable(stack, 'Fails').node.addDependency(addTable(stack, 'Orders', name, capacity)));
+    await deployAndFill(anApp((stack) => addTable(stack, 'Orders', name)));
+    const second = open(withCapacity(1), {
+      failures: ({ logicalId }) => (logicalId.startsWith('Fails') ? 'On purpose.' : undefined),
+    });
+    await second.deploy(name, { rollback: false });
+    await second.deploy(name, { rollback: false, assembly: withCapacity(2) });
+    const file = join(project.folder, `${name}.json`);
+    await second.save(file);
+    const third = await LocalCloudFormation.load(file, { emulator });
+    opened.push(third);
+
+    const result = await third[command](name);
+
+    expect([listKept(result), await countItems(name)]).toEqual([[name], 1]);
+  },
+);
+
+describe.each<[string, (stack: Stack) => unknown]>([
+  [
+    'autoDeleteObjects',
+    (stack) => new Bucket(stack, 'Files', { bucketName: name, removalPolicy, autoDeleteObjects: true }),
+  ],
+  [
+    'BucketEmptier',
+    (stack) =>
+      new BucketEmptier(stack, 'Emptier', { bucket: new Bucket(stack, 'Files', { bucketName: name, removalPolicy }) }),
+  ],
+])('%s', (_, define) => {
+  test('leaves the objects in a rollback, and deletes them with a stack that has deployed', async () => {
+    const assembly = anApp(define);
+    succeeded(await open(assembly).deploy());
+    await s3.putObject({ Bucket: name, Key: 'invoice.pdf', Body: 'paid' });
+    const second = open(assembly);
+
+    const { status } = await second.deploy(name, { forceRollback: true });
+
+    expect([status, (await s3.listObjectsV2({ Bucket: name })).KeyCount]).toEqual(['ROLLBACK_COMPLETE', 1]);
+    succeeded(await second.deploy());
+    succeeded(await second.destroy());
+    await expect(s3.listObjectsV2({ Bucket: name })).rejects.toThrow(/does not exist/);
+  });
+});
+
+test('a nested stack in a state file from before 0.12.0 keeps its random name in the emulator', async () => {
+  const first = open(anApp((stack) => new CfnWaitConditionHandle(new NestedStack(stack, 'Data'), 'Handle')));
+  await first.deploy();
+  const file = join(project.folder, `${name}.json`);
+  await first.save(file);
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/"nameInEmulator":"[^"]+",/, ''));
+  const assembly = anApp((stack) => addTable(new NestedStack(stack, 'Data'), 'Orders'));
+  const second = await LocalCloudFormation.load(file, { emulator, assembly });
+  opened.push(second);
+
+  const table = succeeded(await second.deploy()).events.find(({ type }) => type === 'AWS::DynamoDB::Table');
+
+  expect(await settled(`${table?.stackName}-${table?.logicalId}`)).toBe('CREATE_COMPLETE');
+});

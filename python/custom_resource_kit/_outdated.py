@@ -90,8 +90,10 @@ class OutdatedParser(Parser):
             instance = fill_record(kind, members)
 
         # A hook may fail for a field that is None. `model_post_init` also sets the private attributes.
-        variables = [members[name] for name in list_init_variables(kind) if name in vars(parsed)]
-        attempt(lambda: instance.model_post_init(None) if is_model(kind) else instance.__post_init__(*variables))
+        if is_model(kind):
+            attempt(lambda: instance.model_post_init(None))
+        else:
+            attempt(lambda: instance.__post_init__(*(vars(parsed)[name] for name in list_init_variables(kind))))
         for one in list_validators(kind, "model_validators").values():
             if one.info.mode == "after":
                 attempt(partial(one.func, instance))

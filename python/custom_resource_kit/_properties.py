@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import dataclasses
 import enum
 import types
@@ -150,8 +151,8 @@ class Parser:
         if not hasattr(owner, "__pydantic_validator__") or not any(map(_has_class_and_dict, list_types(child))):
             return child
 
-        handed = replace(child, config=getattr(owner, "__pydantic_config__", {}))
-        return child if Renamer().rename(handed) == child.value else handed
+        renamer, handed = Renamer(), replace(child, config=getattr(owner, "__pydantic_config__", {}))
+        return child if renamer.rename(handed) == child.value and not renamer.ignored else handed
 
     def _construct(self, node: Node, members: dict[str, object]) -> object:
         # Its constructor would take the default in silence.
@@ -160,7 +161,10 @@ class Parser:
             aliased = [one.name for one in fields if one.name in members and (one.name,) not in one.routes]
             self.issues += [f"{node.path}.{name} has an alias, which works only in a model" for name in aliased]
 
-        record, error = attempt(lambda: node.origin(**members))
+        # The constructor validates these itself, and a validator must not get its own result.
+        handed = [self._hand_over(one, node.origin) for one in node.passed]
+        renamed = {one.field.name: Renamer().rename(one) for one in handed if one not in node.children}
+        record, error = attempt(lambda: node.origin(**members | copy.deepcopy(renamed)))
         if error is None:
             return record
 
@@ -176,7 +180,7 @@ class Parser:
 def _has_class_and_dict(node: Node) -> bool:
     members = list_leaves(node) if node.form == "union" and node.config is None else []
     takes_dict = any(one.form == "mapping" or one.kind in (Any, object) for one in members)
-    return takes_dict and any(one.form == "class" for one in members)
+    return takes_dict and any(one.form == "class" for one in list_types(node))
 
 
 def fill_record(kind: Any, members: Mapping[str, object]) -> Any:

@@ -82,6 +82,21 @@ def test_a_hook_does_not_get_none_for_a_new_init_var() -> None:
     assert delete(create_model("Properties", db=(Database, ...)), {"db": {"name": "shop"}}).db.name == "shop"
 
 
+def test_a_new_init_var_does_not_get_the_value_of_the_next_one() -> None:
+    @dataclasses.dataclass
+    class Database:
+        name: str
+        stage: dataclasses.InitVar[str]
+        region: dataclasses.InitVar[str] = "eu"
+
+        def __post_init__(self, stage: str, region: str = "eu") -> None:  # noqa: RUF033
+            self.name = f"{stage}-{region}-{self.name}"
+
+    stored = {"db": {"name": "shop", "region": "ap"}}
+
+    assert delete(create_model("Properties", db=(Database, ...)), stored).db.name == "shop"
+
+
 def test_an_init_var_that_the_stack_omits_keeps_its_default() -> None:
     assert parse(Computed, {"other": 1}).hours == 24
 
@@ -136,6 +151,9 @@ def test_a_typed_extra_of_an_outdated_model_is_an_instance() -> None:
         (Rule | Any, {"keepDays": 365, "other": 1}, Rule(365)),
         (Rule | dict[str, Annotated[int, AfterValidator(lambda one: one * 2)]], {"a": 5}, {"a": 10}),
         (dict | Rule, {"keepDays": 365}, {"keepDays": 365}),
+        (Rule | dict[str, int], {"keep_days": 365}, Rule(365)),
+        (dict[str, Rule] | dict, {"a": {"keepDays": 365}}, {"a": Rule(365)}),
+        (Annotated[Rule | dict, AfterValidator(lambda one: Rule(one.keep_days * 2))], {"keepDays": 365}, Rule(730)),
     ],
 )
 def test_a_union_with_a_dict_keeps_its_value_in_a_pydantic_dataclass(
@@ -144,6 +162,14 @@ def test_a_union_with_a_dict_keeps_its_value_in_a_pydantic_dataclass(
     kind = pydantic.dataclasses.dataclass(dataclasses.make_dataclass("Properties", [("rule", hint)]))
 
     assert parse(kind, {"rule": given}).rule == expected
+
+
+def test_such_a_union_reports_a_key_that_its_class_drops(caplog: pytest.LogCaptureFixture) -> None:
+    kind = pydantic.dataclasses.dataclass(dataclasses.make_dataclass("Properties", [("rule", Rule | dict)]))
+
+    rule = parse(kind, {"rule": {"days": 2}}).rule
+
+    assert rule == {"days": 2} or "does not declare properties.rule.days" in caplog.text
 
 
 def test_such_a_union_does_not_change_how_the_other_fields_are_parsed() -> None:

@@ -3,7 +3,7 @@
  * models. test/runtimes/python/failed-entries.test.ts compares them, and has the reason for each exempt operation.
  */
 import { listLeaves } from './update/change';
-import { isLookup, type SentCall, type SentChange } from '../../src/wire/aws-call';
+import { isLookup, type SentCall, type SentChange, type SentCheck } from '../../src/wire/aws-call';
 import { isEmpty } from '../shared/aws/expect';
 import { findFields } from '../shared/aws/fields';
 import { TOO_LARGE } from '../shared/aws/response';
@@ -35,7 +35,8 @@ const OWN_NAMES: readonly (readonly [action: RegExp, field: string])[] = [
 ];
 const COUNT = /^Failed\w*Count$/;
 /** The fields that only a response with entries has. */
-const ENTRY_FIELDS = [FAILURES, COUNT, /^successful/i];
+const ENTRY_FIELDS = [FAILURES, COUNT, /^(?:successful|(?:succeeded|pending)$)/i];
+const PLURAL = /(?:s|List)$/;
 
 /** Like lookups, these change nothing, and their errors are findings. */
 const INSPECTS = /^(?:Batch)?(?:Check|Classify|Detect|Get|IsAuthorized|Render|Retrieve|Test|Validate)/i;
@@ -71,8 +72,15 @@ export function listFailedEntries(call: SentCall, response: unknown): FailedEntr
 export function mayAcceptEntries({ action, expect }: SentChange): boolean {
   if (expect === undefined || expect.some(({ path, empty }) => empty && isFailureList(path))) return false;
 
-  const readsEntries = expect.some(({ path }) => ENTRY_FIELDS.some((name) => name.test(path.split('.')[0] ?? '')));
-  return expect.length === 0 || readsEntries || /Batch|Bulk/i.test(action);
+  return expect.length === 0 || expect.some(mayReadEntries) || /Batch|Bulk/i.test(action);
+}
+
+/** The successful entries may have any name, such as `Members` or `FlowLogIds`, so every list counts. */
+function mayReadEntries({ path, values }: SentCheck): boolean {
+  const [field = '', ...steps] = path.split('.');
+  const mayBeList =
+    steps.length === 0 ? values === undefined && PLURAL.test(field) : /^(?:\d+|\*)$/.test(steps[0] ?? '');
+  return mayBeList || ENTRY_FIELDS.some((name) => name.test(field));
 }
 
 const isFailureList = (path: string): boolean => !path.includes('.') && FAILURES.test(path);

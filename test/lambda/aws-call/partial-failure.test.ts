@@ -319,6 +319,10 @@ test.each([
   ['createMembers', [{ path: 'UnprocessedAccounts', empty: true }], false],
   ['batchCreateFindings', [{ path: 'findings' }], true],
   ['enableFastSnapshotRestores', [{ path: 'Successful.0.SnapshotId' }], true],
+  ['createMembers', [{ path: 'Members.0.AccountId', values: ['111111111111'] }], true],
+  ['createFlowLogs', [{ path: 'FlowLogIds' }], true],
+  ['enable', [{ path: 'accounts.*.status', values: ['ENABLING'] }], true],
+  ['createTable', [{ path: 'TableDescription.TableArn' }], false],
   ['createStream', [{ path: 'Status', values: ['ACTIVE'] }], false],
   ['createAlias', [{ path: 'Name', values: ['live'] }], false],
 ])('%s with the expect %j may accept an entry: %s', (action, checks, isAccepted) => {

@@ -3,6 +3,7 @@ import { S3ServiceException } from '@aws-sdk/client-s3';
 import { toS3Uri, type S3Context } from './context';
 import { NO_OWNER } from '../../../src/wire/s3';
 import { LOCKED } from '../../shared/denied';
+import { HOLDS_OBJECT } from '../../shared/phrases';
 import { toRecord } from '../../shared/values';
 
 /**
@@ -49,7 +50,7 @@ export const isNoSuchKey = (error: unknown): boolean => getErrorName(error) === 
 export function describeKeyConflict(context: S3Context, owner: string | undefined, fix: string): string {
   const isUnknown = owner === undefined || owner === NO_OWNER;
   const whose = isUnknown ? 'this resource did not write' : `the resource ${owner} wrote`;
-  return `${toS3Uri(context)} holds an object that ${whose}. ${fix}, delete that object, or set overwrite: true to replace it.`;
+  return `${toS3Uri(context)} ${HOLDS_OBJECT} ${whose}. ${fix}, delete that object, or set overwrite: true to replace it.`;
 }
 
 /**

@@ -2,6 +2,7 @@
 import { MISSING_FILE } from './layer-hint';
 import { findRenameHint, mayBeFailedRename } from './renames';
 import { findStandInHint, StandInHintOptions } from './stand-in-hint';
+import { HOLDS_OBJECT } from '../../../lambda/shared/phrases';
 import { THINGS_DIFFER_KEY } from '../../../src/wire/rename-guard';
 import { hasHandler, LOCAL_PREFIX } from '../../cloudformation/events/stack-event';
 import { SERVICE_TOKEN_CHANGED } from '../../cloudformation/protocol/messages';
@@ -64,6 +65,7 @@ function findHint(result: StackResult, options: HintOptions, observed: Observed)
   return (
     findMissingPartHint(result, observed) ??
     findStuckStackHint(result, options) ??
+    findEarlierObjectsHint(result) ??
     findChangedIdHint(result) ??
     (result.failed ? findLogsHint(result, options) : findSuccessHint(result, options, observed))
   );
@@ -101,6 +103,12 @@ function findStuckStackHint({ status }: StackResult, { state }: HintOptions): st
     return 'Run deploy --no-rollback to retry from here, or rollback to return to the last stable state.';
   }
   return undefined;
+}
+
+/** An object belongs to a stack's ID, which is new in each creation. */
+function findEarlierObjectsHint({ status, reason = '' }: StackResult): string | undefined {
+  if (status !== 'ROLLBACK_COMPLETE' || !reason.includes(`${HOLDS_OBJECT} the resource`)) return undefined;
+  return 'If an earlier deployment of this stack wrote that object, restart the emulator, and always pass --state FILE.';
 }
 
 /** For a changed transport or front, or a provider or a resource whose logical ID has changed. */

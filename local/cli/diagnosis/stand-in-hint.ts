@@ -1,7 +1,7 @@
 /** The hint that offers `--stand-in` after the Create of a custom resource has failed a deployment. */
 import { MISSING_FILE } from './layer-hint';
 import { mayBeFailedRename } from './renames';
-import { HAS_NO_MARK } from '../../../lambda/shared/phrases';
+import { HAS_NO_MARK, HOLDS_OBJECT } from '../../../lambda/shared/phrases';
 import { hasHandler, StackEvent } from '../../cloudformation/events/stack-event';
 import { CREATION_CANCELLED } from '../../cloudformation/protocol/messages';
 import { ChosenStandInSettings } from '../../cloudformation/resources/chosen-stand-ins';
@@ -40,7 +40,7 @@ function isFailedCreate({ type, status, physicalId }: StackEvent): boolean {
 
 /** Whether the user has pressed Ctrl+C, the name is taken, or the function lacks a package or a file, which have their own hints. */
 function hasKnownCause({ reason = '' }: StackEvent): boolean {
-  if (reason === CREATION_CANCELLED || reason.includes(HAS_NO_MARK)) return true;
+  if (reason === CREATION_CANCELLED || reason.includes(HAS_NO_MARK) || reason.includes(HOLDS_OBJECT)) return true;
   return findMissingPackage(reason) !== undefined || MISSING_FILE.test(reason);
 }
 

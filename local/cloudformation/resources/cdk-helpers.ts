@@ -129,6 +129,11 @@ export interface HelperSettings {
   readonly installsForHelpers?: boolean;
 }
 
+/** @returns the type of the resource that a helper acts on, or undefined for any other type */
+export function findHelperTarget(type: string): string | undefined {
+  return HELPERS.get(type)?.target;
+}
+
 /** Returns the provider for a type of custom resource. For all but aws-cdk-lib's helpers, that is `real`. */
 export function withHelperStandIns(type: string, real: ResourceProvider, settings: HelperSettings): ResourceProvider {
   const helper = HELPERS.get(type);

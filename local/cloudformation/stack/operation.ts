@@ -11,7 +11,7 @@ import { Plan, PlannedResource } from './plan';
 import { createStackScope } from './scope';
 import { describeSsmStandIns, SsmSource, resolveSsmReferences } from './ssm-parameters';
 import { ResourceState, StackState } from './stack-state';
-import { emptiesTakenOverThing, KEPT_FOR_EARLIER_DEPLOYMENT } from './takeovers';
+import { isTakenOver, KEPT_FOR_EARLIER_DEPLOYMENT } from './takeovers';
 import { getErrorMessage } from '../../shared/json';
 import {
   LOCAL_PREFIX,
@@ -113,8 +113,7 @@ export class StackOperation {
     const outcome = await this.unlessClosed(this.settings.registry(resource.type).create(request));
     const { physicalId } = outcome;
     const createFailed = !outcome.ok || undefined;
-    const takenOver = outcome.takenOver ?? (emptiesTakenOverThing(wanted, this.stack) || undefined);
-    if (physicalId !== undefined) this.hold(wanted, { ...outcome, physicalId, createFailed, takenOver });
+    if (physicalId !== undefined) this.hold(wanted, { ...outcome, physicalId, createFailed });
 
     if (!outcome.ok) {
       this.resourceStatus(resource, 'CREATE_FAILED', outcome);
@@ -250,7 +249,7 @@ export class StackOperation {
   /** Records the thing under the resource's logical ID. The resource's properties must be evaluated. */
   private hold(resource: PlannedResource, thing: Thing): void {
     const { physicalId, attributes = {}, noEcho = false, createFailed, attempted, erased } = thing;
-    const takenOver = thing.takenOver ?? this.stack.resources.get(resource.logicalId)?.takenOver;
+    const takenOver = isTakenOver({ ...resource, physicalId, takenOver: thing.takenOver }, this.stack) || undefined;
     const held = { ...resource, physicalId, attributes, noEcho, createFailed, attempted, erased, takenOver };
     this.stack.resources.set(resource.logicalId, held);
   }

@@ -170,6 +170,9 @@ export class StackSimulator {
 
   /** Loads saved stacks, and restores their functions, invocation settings and subscriptions. */
   load(stacks: readonly StackState[]): void {
+    // An update that was interrupted in its cleanup has succeeded.
+    confirmTakeovers(stacks);
+
     for (const stack of stacks) {
       this.stacks.set(stack.stackName, stack);
       const { surplus = [], before = new Map<string, never>() } = stack.update ?? {};
@@ -249,7 +252,7 @@ export class StackSimulator {
     };
 
     const failure = await work(new StackOperation(root, settings, events));
-    if (root.status === 'CREATE_COMPLETE' || root.status === 'UPDATE_COMPLETE') confirmTakeovers(root, this.save());
+    confirmTakeovers(this.save());
     return toStackResult(root, events, failure);
   }
 }

@@ -99,9 +99,10 @@ export function listNewRetained(stack: StackState, stacks: readonly StackState[]
   const { stackName, parentId, status, update, resources } = stack;
   const prefix = parentId === undefined ? '' : `${stackName}.`;
 
-  return [...resources.values()].flatMap(({ logicalId, type, physicalId, deletionPolicy }) => {
+  return [...resources.values()].flatMap(({ logicalId, type, physicalId, deletionPolicy, takenOver }) => {
     const isNew = isNewStack || status === 'CREATE_FAILED' || update?.created.has(logicalId) === true;
-    const own = isNew && deletionPolicy === 'Retain' && type !== RENAME_GUARD_TYPE ? [prefix + logicalId] : [];
+    const isDeleted = isNew && !takenOver && type !== RENAME_GUARD_TYPE;
+    const own = isDeleted && deletionPolicy === 'Retain' ? [prefix + logicalId] : [];
     const nested = stacks.find(({ stackId }) => stackId === physicalId);
     return nested?.parentId === stack.stackId ? [...own, ...listNewRetained(nested, stacks, isNew)] : own;
   });

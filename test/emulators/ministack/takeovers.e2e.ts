@@ -1,15 +1,19 @@
 /** A deployment that fails never deletes what an earlier one, without its state, has left in the emulator. */
+import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { CloudWatchLogs } from '@aws-sdk/client-cloudwatch-logs';
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { S3 } from '@aws-sdk/client-s3';
-import { CfnWaitConditionHandle, NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { CfnOutput, CfnResource, CfnWaitConditionHandle, NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
+import { LogGroup, LogRetention } from 'aws-cdk-lib/aws-logs';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { settled } from './support/emulator';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize } from '../../examples/support';
-import { BucketEmptier } from 'cdk-custom-resource-kit';
+import { runCli } from '../../local/cli/support/run-cli';
+import { AwsCall, BucketEmptier, BucketObject, ObjectSource } from 'cdk-custom-resource-kit';
 import {
   LocalCloudFormation,
   type LocalCloudFormationOptions,
@@ -152,6 +156,164 @@ describe.each<[string, (stack: Stack) => unknown]>([
     succeeded(await second.destroy());
     await expect(s3.listObjectsV2({ Bucket: name })).rejects.toThrow(/does not exist/);
   });
+});
+
+test('an emptier that an update moves to such a bucket leaves its objects in the rollback', async () => {
+  const addBucket = (stack: Stack, id: string) => new Bucket(stack, id, { bucketName: `${name}-${id}`, removalPolicy });
+  succeeded(await open(anApp((stack) => addBucket(stack, 'files'))).deploy());
+  await s3.putObject({ Bucket: `${name}-files`, Key: 'invoice.pdf', Body: 'paid' });
+  const second = open(anApp((stack) => new BucketEmptier(stack, 'Emptier', { bucket: addBucket(stack, 'other') })));
+  succeeded(await second.deploy());
+  const assembly = anApp((stack) => {
+    addBucket(stack, 'other');
+    new BucketEmptier(stack, 'Emptier', { bucket: addBucket(stack, 'files') });
+  });
+
+  await second.deploy(name, { assembly, forceRollback: true });
+
+  expect((await s3.listObjectsV2({ Bucket: `${name}-files` })).KeyCount).toBe(1);
+  expect(listKept(succeeded(await second.destroy()))).toEqual([]);
+});
+
+test('a helper of aws-cdk-lib does not delete its log group in the rollback', async () => {
+  const assembly = anApp((stack) => {
+    const { logGroupName } = new LogGroup(stack, 'Logs', { logGroupName: name, removalPolicy });
+    new LogRetention(stack, 'Retention', { logGroupName, retention: 1, removalPolicy });
+  });
+  succeeded(await open(assembly).deploy());
+
+  await open(assembly).deploy(name, { forceRollback: true });
+
+  expect((await new CloudWatchLogs().describeLogGroups({ logGroupNamePrefix: name })).logGroups).toHaveLength(1);
+});
+
+test('a table that a new name has created is deleted in the rollback', async () => {
+  await deployAndFill(anApp((stack) => addTable(stack, 'Orders', name)));
+
+  await open(anApp((stack) => addTable(stack, 'Orders', `${name}-new`))).deploy(name, { forceRollback: true });
+
+  await expect(countItems(`${name}-new`)).rejects.toThrow(/not found/i);
+});
+
+test('new keys of a table without a name report that the emulator has deleted its data', async () => {
+  await deployAndFill(anApp((stack) => addTable(stack, 'Orders')));
+  const partitionKey = { name: 'number', type: AttributeType.STRING };
+
+  const { events } = await open(anApp((stack) => new Table(stack, 'Orders', { partitionKey }))).deploy();
+
+  expect(events.map(({ reason }) => reason).join()).toContain('deleted the old resource with its data');
+});
+
+test("a retried Create does not take its own first attempt for an earlier deployment's", async () => {
+  const assembly = anApp((stack) => {
+    const queue = new CfnResource(stack, 'Queue', { type: 'AWS::SQS::Queue' });
+    new CfnOutput(stack, 'Missing', { value: queue.getAtt('Missing').toString() });
+  });
+  const cloudFormation = open(assembly, { strict: true });
+  await cloudFormation.deploy(name, { rollback: false });
+  expect(await cloudFormation.deploy(name, { rollback: false })).toMatchObject({ failed: true });
+
+  expect(listKept(succeeded(await cloudFormation.destroy()))).toEqual([]);
+});
+
+test('an update that is interrupted in its cleanup owns what it has taken over', async () => {
+  const assembly = anApp((stack) => addTable(stack, 'Orders', name));
+  await deployAndFill(assembly);
+  const file = join(project.folder, `${name}.json`);
+  const second = open(assembly);
+  await second.deploy();
+  await second.save(file);
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll('"noEcho":false', '"noEcho":false,"takenOver":true'));
+  const third = await LocalCloudFormation.load(file, { emulator });
+  opened.push(third);
+
+  succeeded(await third.destroy());
+
+  await expect(countItems(name)).rejects.toThrow(/not found/i);
+});
+
+test('a retained table that a paused stack has taken over is not announced as lost', async () => {
+  const assembly = anApp((stack) => {
+    addTable(stack, 'Orders', name).applyRemovalPolicy(RemovalPolicy.RETAIN);
+    addTable(stack, 'Taken', `${name}-taken`);
+  });
+  await deployAndFill(anApp((stack) => addTable(stack, 'Orders', name)));
+  await open(anApp((stack) => addTable(stack, 'Other', `${name}-taken`))).deploy();
+  const state = join(project.folder, `${name}.json`);
+
+  const { stdout, stderr } = await runCli([
+    'deploy',
+    assembly,
+    '--endpoint',
+    emulator,
+    '--state',
+    state,
+    '--no-rollback',
+  ]);
+
+  expect(stdout + stderr).toContain('already exists in the emulator');
+  expect(stdout + stderr).not.toContain('Despite RETAIN');
+});
+
+describe("a custom resource's thing", () => {
+  const withRows = (...ids: string[]): string =>
+    anApp((stack) => {
+      const table = addTable(stack, 'Orders', name);
+      table.applyRemovalPolicy(RemovalPolicy.RETAIN);
+      for (const id of ids) {
+        const [TableName, Key] = [table.tableName, { id: { S: id } }];
+        new AwsCall(stack, id, {
+          identity: [id],
+          onUpdate: { service: 'DynamoDB', action: 'putItem', parameters: { TableName, Item: Key } },
+          onDelete: { service: 'DynamoDB', action: 'deleteItem', parameters: { TableName, Key } },
+          resources: [table.tableArn],
+        });
+      }
+    });
+  const listRows = async () => (await dynamodb.scan({ TableName: name })).Items?.map(({ id }) => id?.S);
+
+  test('survives the rollback of a later creation, which deletes only the new one', async () => {
+    succeeded(await open(withRows('Old')).deploy());
+
+    const { status } = await open(withRows('Old', 'New')).deploy(name, { forceRollback: true });
+
+    expect([status, await listRows()]).toEqual(['ROLLBACK_COMPLETE', ['Old']]);
+  });
+
+  test('is deleted with a stack that has deployed, and is new again afterwards', async () => {
+    const assembly = withRows('Old');
+    succeeded(await open(assembly).deploy());
+    const second = open(assembly);
+    succeeded(await second.deploy());
+
+    succeeded(await second.destroy());
+    expect(await listRows()).toEqual([]);
+
+    await second.deploy(name, { forceRollback: true });
+    expect(await listRows()).toEqual([]);
+  });
+});
+
+test('the object of an earlier deployment stays, and the hint leads to deployments that succeed', async () => {
+  const deploy = async (...options: string[]) => {
+    const assembly = anApp((stack) => {
+      const bucket = new Bucket(stack, 'Files', { bucketName: name, removalPolicy, autoDeleteObjects: true });
+      new BucketObject(stack, 'Terms', { bucket, key: 'terms.txt', source: ObjectSource.string(randomUUID()) });
+    });
+    return runCli(['deploy', assembly, '--endpoint', emulator, ...options]);
+  };
+  await deploy();
+
+  const { stdout, stderr } = await deploy();
+
+  expect(stdout + stderr).toContain('restart the emulator, and always pass --state FILE');
+  expect(stdout + stderr).not.toContain('--stand-in');
+  expect((await s3.listObjectsV2({ Bucket: name })).KeyCount).toBe(1);
+
+  // Under another name, the emulator is as empty as after a restart.
+  name = `${name}-restarted`;
+  const state = ['--state', join(project.folder, `${name}.json`)];
+  expect([(await deploy(...state)).code, (await deploy(...state)).code]).toEqual([0, 0]);
 });
 
 test('a nested stack in a state file from before 0.12.0 keeps its random name in the emulator', async () => {

@@ -50,6 +50,14 @@ export type Emulated = Partial<Pick<Success, 'physicalId' | 'attributes' | 'stan
 /** Deploys the resource, with these outputs besides those that every deployment has. */
 type Deploy = (outputs?: Readonly<Record<string, Value>>) => Promise<Outputs>;
 
+interface Deployed {
+  readonly before?: Outputs;
+  readonly ref: string;
+  readonly deploy: Deploy;
+  /** Whether the emulator has replaced the resource with one that has the same ID. */
+  readonly isRecreated: boolean;
+}
+
 /** @throws EmulatorRejection, or an `Error` if the thing with its name is not the resource's own */
 export async function emulate(emulation: Emulation, emulator: Emulator): Promise<Emulated> {
   const { request, isInPlace } = emulation;
@@ -73,7 +81,9 @@ export async function emulate(emulation: Emulation, emulator: Emulator): Promise
   const isGone = before === undefined || (await forgetDeletedThing(request, emulator));
   const earlier = isGone ? undefined : before;
   const created = await put(emulation, emulator, earlier).catch(toStandIn);
-  return findPhysicalId(earlier) === undefined ? created : { ...created, takenOver: true };
+  const oldId = findPhysicalId(earlier);
+  const isSameThing = oldId !== undefined && (created.physicalId ?? oldId) === oldId;
+  return isSameThing ? { ...created, takenOver: true } : created;
 }
 
 /** @throws the error itself, unless it is a rejection by the emulator */
@@ -117,6 +127,7 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
     ...(isRetained(emulation, before) && { UpdateReplacePolicy: 'Retain' }),
   };
 
+  const isRecreated = await hasNewKeys(resource, stack);
   const recorded = { PhysicalId: oldId, GeneratedName, ...recordOwner(emulator, resource, before) };
   const deploy: Deploy = async (outputs) => stack.deploy(resource, { ...recorded, ...outputs });
   // Attributes come later, because a missing one fails the whole stack, or hides all of its outputs.
@@ -126,10 +137,11 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
     if (oldId === undefined) rejectConflict(error, request);
     throw error;
   });
-  if (ref !== undefined) return complete(emulation, emulator, { before, ref, deploy });
+  if (ref !== undefined) return complete(emulation, emulator, { before, ref, deploy, isRecreated });
 
-  if ('physicalId' in request && oldId !== undefined) {
-    return { standIn: `The emulator skipped the update, so "${oldId}" keeps its old properties.` };
+  if (oldId !== undefined) {
+    const standIn = `The emulator skipped the update, so "${oldId}" keeps its old properties.`;
+    return 'physicalId' in request ? { standIn } : { standIn, physicalId: oldId };
   }
 
   // The stack holds nothing. If it is older than this request, only a new one shows whether the type is skipped.
@@ -142,7 +154,7 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
 async function complete(
   emulation: Emulation,
   emulator: Emulator,
-  { before, ref, deploy }: { readonly before?: Outputs; readonly ref: string; readonly deploy: Deploy },
+  { before, ref, deploy, isRecreated }: Deployed,
 ): Promise<Emulated> {
   const { request, isInPlace, standInId } = emulation;
   const { refAttribute } = getCorrection(request.type);
@@ -168,7 +180,7 @@ async function complete(
     newId === undefined && "The emulator does not return the resource's ID.",
     missing.length > 0 && `The emulator does not return the attributes [${missing.join(', ')}].`,
   ];
-  const note = isReplaced || hasNewKeys(request) ? describeLostData(request, isRetained(emulation, before)) : undefined;
+  const note = isReplaced || isRecreated ? describeLostData(request, isRetained(emulation, before)) : undefined;
   return { physicalId, attributes, standIn: reasons.filter(Boolean).join(' ') || undefined, note };
 }
 

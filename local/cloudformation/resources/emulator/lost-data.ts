@@ -4,8 +4,9 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html
  */
+import { Declaration, EmulatorStack } from './emulator-stack';
 import { isSameValue } from '../../template/value';
-import { ResourceRequest, ResourceUpdate } from '../resource-provider';
+import { ResourceRequest } from '../resource-provider';
 
 /** The types that hold data which no template has. A role or a task definition is created again as it was. */
 const HOLDS_DATA = new RegExp(
@@ -22,11 +23,12 @@ const RETAINED_IS_EMPTY =
  * ministack replaces a table without a name for these properties, but generates the same name again. It rejects that
  * change of a table with a name, as AWS does.
  */
-export function hasNewKeys(request: ResourceRequest | ResourceUpdate): boolean {
-  if (!('oldProperties' in request) || !request.type.startsWith('AWS::DynamoDB::')) return false;
-  const { oldProperties, properties } = request;
-  if (properties.TableName !== undefined) return false;
-  return ['KeySchema', 'LocalSecondaryIndexes'].some((name) => !isSameValue(oldProperties[name], properties[name]));
+export async function hasNewKeys({ Type, Properties }: Declaration, stack: EmulatorStack): Promise<boolean> {
+  if (!Type.startsWith('AWS::DynamoDB::') || Properties.TableName !== undefined) return false;
+
+  // Without a state file, only the emulator has the old properties.
+  const old = (await stack.readResource())?.Properties ?? Properties;
+  return ['KeySchema', 'LocalSecondaryIndexes'].some((name) => !isSameValue(old[name], Properties[name]));
 }
 
 /** @returns a note if this is the step that loses the data */

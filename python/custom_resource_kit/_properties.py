@@ -179,8 +179,9 @@ class Parser:
 
 def _has_class_and_dict(node: Node) -> bool:
     members = list_leaves(node) if node.form == "union" and node.config is None else []
-    takes_dict = any(one.form == "mapping" or one.kind in (Any, object) for one in members)
-    return takes_dict and any(one.form == "class" for one in list_types(node))
+    takers = [one for one in members if one.form == "mapping" or one.kind in (Any, object)]
+    rivals = [one for one in members if one.form in ("class", "mapping") and any(other is not one for other in takers)]
+    return any(inner.form == "class" for one in rivals for inner in list_types(one))
 
 
 def fill_record(kind: Any, members: Mapping[str, object]) -> Any:

@@ -172,6 +172,15 @@ def test_such_a_union_reports_a_key_that_its_class_drops(caplog: pytest.LogCaptu
     assert rule == {"days": 2} or "does not declare properties.rule.days" in caplog.text
 
 
+def test_an_optional_dict_of_classes_is_not_such_a_union() -> None:
+    noted = dataclasses.make_dataclass("Noted", [("keep_days", int), ("note", str | None)])
+    kind = pydantic.dataclasses.dataclass(
+        dataclasses.make_dataclass("Properties", [("rules", dict[str, noted] | None)])
+    )
+
+    assert parse(kind, {"rules": {"myKey": {"keepDays": 365}}}).rules == {"myKey": noted(365, None)}
+
+
 def test_such_a_union_does_not_change_how_the_other_fields_are_parsed() -> None:
     fields = [("rule", Rule | dict), ("note", str | None), ("tier", Literal[1, 2])]
     kind = pydantic.dataclasses.dataclass(dataclasses.make_dataclass("Properties", fields))

@@ -36,7 +36,8 @@ const OWN_NAMES: readonly (readonly [action: RegExp, field: string])[] = [
 const COUNT = /^Failed\w*Count$/;
 /** The fields that only a response with entries has. */
 const ENTRY_FIELDS = [FAILURES, COUNT, /^(?:successful|(?:succeeded|pending)$)/i];
-const PLURAL = /(?:s|List)$/;
+/** `Status` and `Address` are not. */
+const PLURAL = /(?:[^su]s|List)$/;
 
 /** Like lookups, these change nothing, and their errors are findings. */
 const INSPECTS = /^(?:Batch)?(?:Check|Classify|Detect|Get|IsAuthorized|Render|Retrieve|Test|Validate)/i;

@@ -323,6 +323,7 @@ test.each([
   ['createFlowLogs', [{ path: 'FlowLogIds' }], true],
   ['enable', [{ path: 'accounts.*.status', values: ['ENABLING'] }], true],
   ['createTable', [{ path: 'TableDescription.TableArn' }], false],
+  ['createStream', [{ path: 'Status' }], false],
   ['createStream', [{ path: 'Status', values: ['ACTIVE'] }], false],
   ['createAlias', [{ path: 'Name', values: ['live'] }], false],
 ])('%s with the expect %j may accept an entry: %s', (action, checks, isAccepted) => {

@@ -1,9 +1,10 @@
 /** Describes the result of `--force-rollback`, whose stack has failed only because the user asked for it. */
 import { THING_KEPT } from '../../../lambda/shared/phrases';
-import { StackEvent } from '../../cloudformation/events/stack-event';
+import { hasHandler, StackEvent } from '../../cloudformation/events/stack-event';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 import { ROLLBACK_FORCED } from '../../cloudformation/stack/create-stack';
 import { StackResult } from '../../cloudformation/stack/descriptions';
+import { KEPT_FOR_EARLIER_DEPLOYMENT } from '../../cloudformation/stack/takeovers';
 
 /** Whether every resource succeeded, and was then rolled back without a failure. */
 export function isCleanForcedRollback(result: StackResult): boolean {
@@ -14,8 +15,14 @@ export function isCleanForcedRollback(result: StackResult): boolean {
 export function describeForcedRollback({ reason, events }: StackResult): string | undefined {
   if (reason !== ROLLBACK_FORCED) return undefined;
   const failure = findLastingFailure(events);
-  if (failure === undefined) return 'the forced rollback succeeded';
+  if (failure === undefined) return `the forced rollback succeeded${describeSkippedDeletes(events)}`;
   return `the forced rollback failed at ${failure.logicalId}: ${stripBoilerplate(failure.reason ?? failure.status)}`;
+}
+
+function describeSkippedDeletes(events: readonly StackEvent[]): string {
+  const kept = events.filter(({ type, reason }) => hasHandler(type) && reason?.endsWith(KEPT_FOR_EARLIER_DEPLOYMENT));
+  if (kept.length === 0) return '';
+  return `, but did not try the Delete of [${kept.map(({ logicalId }) => logicalId).join(', ')}], which an earlier deployment had`;
 }
 
 export function describeUnreachedStacks(stackNames: readonly string[]): string {

@@ -280,6 +280,57 @@ describe("a custom resource's thing", () => {
     expect([status, await listRows()]).toEqual(['ROLLBACK_COMPLETE', ['Old']]);
   });
 
+  const forceRollback = async (assembly: string, ...options: string[]): Promise<string> =>
+    (await runCli(['deploy', assembly, '--endpoint', emulator, '--force-rollback', ...options])).stdout;
+
+  test('is named in the result of a forced rollback that has not tried its Delete', async () => {
+    succeeded(await open(withRows('Old')).deploy());
+
+    expect(await forceRollback(withRows('Old'))).toMatch(/succeeded, but did not try the Delete of \[Old\w*\]/);
+  });
+
+  test('whose Delete fails, fails each forced rollback', async () => {
+    const parameters = { TableName: name, Item: { id: { S: '1' } } };
+    const assembly = anApp(
+      (stack) =>
+        new AwsCall(stack, 'Row', {
+          identity: ['1'],
+          onUpdate: { service: 'DynamoDB', action: 'putItem', parameters },
+          onDelete: {
+            service: 'DynamoDB',
+            action: 'deleteItem',
+            parameters: { TableName: name, Key: { wrong: { S: '1' } } },
+          },
+          resources: [addTable(stack, 'Orders', name).tableArn],
+        }),
+    );
+
+    expect([await forceRollback(assembly), await forceRollback(assembly)]).toEqual(
+      Array(2).fill(expect.stringContaining('the forced rollback failed at Row')),
+    );
+  });
+
+  test('that takes the place of a stand-in is deleted in each rollback', async () => {
+    const withText = (text: string): string =>
+      anApp((stack) => {
+        const bucket = new Bucket(stack, 'Files', { bucketName: name, removalPolicy });
+        const object = new BucketObject(stack, 'Terms', { bucket, key: 'terms', source: ObjectSource.string(text) });
+        for (const child of object.node.findAll()) {
+          if (CfnResource.isCfnResource(child) && child.cfnResourceType.startsWith('Custom::'))
+            {child.overrideLogicalId('Terms');}
+        }
+      });
+    const state = ['--state', join(project.folder, `${name}.json`)];
+    await runCli(['deploy', withText('one'), '--endpoint', emulator, '--stand-in', 'Terms', ...state]);
+
+    await forceRollback(withText('two'), ...state);
+
+    expect(await forceRollback(withText('two'), ...state)).toContain(
+      'UPDATE_ROLLBACK_COMPLETE, the forced rollback succeeded\n',
+    );
+    expect((await s3.listObjectsV2({ Bucket: name })).KeyCount).toBe(0);
+  });
+
   test('is deleted with a stack that has deployed, and is new again afterwards', async () => {
     const assembly = withRows('Old');
     succeeded(await open(assembly).deploy());

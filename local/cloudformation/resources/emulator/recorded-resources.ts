@@ -7,6 +7,7 @@
  */
 import { Emulator } from './emulator';
 import { EmulatedResource } from './emulator-stack';
+import { isChosenStandIn } from '../chosen-stand-ins';
 import { ResourceProvider } from '../resource-provider';
 
 /** A stack needs a resource, and this one creates nothing. */
@@ -33,13 +34,12 @@ export function withRecords(real: ResourceProvider, emulator: Emulator | undefin
       return outcome;
     },
 
+    // A Delete that fails ends the record, too. Otherwise the next rollback would skip it, and succeed.
     async delete(request) {
-      const outcome = await real.delete(request);
-
-      const { physicalId } = request.stack.resources?.get(request.logicalId) ?? request;
-      const isReplaced = physicalId !== request.physicalId;
-      if (outcome.ok && !isReplaced) await emulator.getStack(locateRecord(request)).delete().catch(ignore);
-      return outcome;
+      const held = request.stack.resources?.get(request.logicalId) ?? request;
+      const isReplaced = held.physicalId !== request.physicalId && !isChosenStandIn(held);
+      if (!isReplaced) await emulator.getStack(locateRecord(request)).delete().catch(ignore);
+      return real.delete(request);
     },
   };
 }

@@ -67,14 +67,14 @@ test('after updates that the emulator skips, the resource keeps its ID and attri
   expect([...stacks.keys()]).toEqual([]);
 });
 
-test('a new stack creates its resource, even if the emulator has skipped an update of an earlier one', async () => {
+test('a new stack keeps the resource of an earlier one, and names an update that the emulator has skipped', async () => {
   const { deploy, url } = await open(skipsUpdate);
   await deploy(TABLE, { Size: 1 });
   await deploy(TABLE, { Size: 2 });
 
   const again = await (await open(undefined, { emulator: url })).deploy(TABLE, { Size: 2 });
 
-  expect([again.outputs, listNotes(again)]).toEqual([{ Ref: 'orders' }, []]);
+  expect([again.outputs, listNotes(again)]).toEqual([{ Ref: 'orders' }, [expect.stringMatching(/skipped the update/)]]);
 });
 
 test('an update that the emulator turns into a replacement is named, and the cleanup keeps the new resource', async () => {

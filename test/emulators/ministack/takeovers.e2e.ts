@@ -316,8 +316,9 @@ describe("a custom resource's thing", () => {
         const bucket = new Bucket(stack, 'Files', { bucketName: name, removalPolicy });
         const object = new BucketObject(stack, 'Terms', { bucket, key: 'terms', source: ObjectSource.string(text) });
         for (const child of object.node.findAll()) {
-          if (CfnResource.isCfnResource(child) && child.cfnResourceType.startsWith('Custom::'))
-            {child.overrideLogicalId('Terms');}
+          if (CfnResource.isCfnResource(child) && child.cfnResourceType.startsWith('Custom::')) {
+            child.overrideLogicalId('Terms');
+          }
         }
       });
     const state = ['--state', join(project.folder, `${name}.json`)];

@@ -6,7 +6,7 @@
  */
 import { Emulator } from './emulator';
 import { readElement } from './xml';
-import { LOCAL_ROLE_VARIABLE } from '../../../../src/wire';
+import { LOCAL_ROLE_VARIABLE, RESPONDER_DESCRIPTION } from '../../../../src/wire';
 import { AssumeRole } from '../../../lambda/execution-environment';
 import { parseFunctionArn } from '../../../lambda/function-definition';
 
@@ -19,7 +19,7 @@ const MAX_SESSION_SECONDS = 43_200;
 
 /**
  * @param warn is called once for each function that cannot assume its role
- * @param onFirstRole is called once, when the first function has assumed its role
+ * @param onFirstRole is called once, when the first function other than the responder has assumed its role
  */
 export function createAssumeRole(
   emulator: Emulator,
@@ -52,8 +52,12 @@ export function createAssumeRole(
       return {};
     }
 
-    if (!hasAssumedRole) onFirstRole?.();
-    hasAssumedRole = true;
+    // The responder also runs after an unrestricted function, and its own role shows nothing about that one.
+    if (!hasAssumedRole && configuration?.Description !== RESPONDER_DESCRIPTION) {
+      hasAssumedRole = true;
+      onFirstRole?.();
+    }
+
     return {
       AWS_ACCESS_KEY_ID: accessKeyId,
       AWS_SECRET_ACCESS_KEY: readElement(response, 'SecretAccessKey') ?? '',

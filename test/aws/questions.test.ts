@@ -1,9 +1,12 @@
 /** A question gives a reading only for what it asks, and the reading decides its verdict. */
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { ECSClient, RunTaskCommand } from '@aws-sdk/client-ecs';
 import { LambdaClient } from '@aws-sdk/client-lambda';
 import { SecretsManagerClient } from '@aws-sdk/client-secrets-manager';
+import { Stack } from 'aws-cdk-lib';
+import { determineLatestNodeRuntime } from 'aws-cdk-lib/aws-lambda';
 import { CaseStack } from './acceptance/case-stack';
 import { PARTS } from './parts';
 import { ProbeStack } from './probe';
@@ -211,6 +214,45 @@ test.each([
   expect(await read(id, {})).toBe(reading);
 });
 
+describe('a question about Node.js', () => {
+  const REJECTED = 'ERR_REQUIRE_ESM';
+
+  test.each([
+    [[REJECTED, REJECTED, REJECTED], 'disabled'],
+    [[REJECTED, REJECTED, 'loaded'], 'enabled'],
+    [['loaded', REJECTED, 'MODULE_NOT_FOUND'], undefined],
+  ])('requireEsModules reads the results %j as %s', async (results, reading) => {
+    const next = [...results];
+    jest
+      .spyOn(LambdaClient.prototype, 'send')
+      .mockImplementation(async () => ({ Payload: JSON.stringify(next.shift()) }));
+
+    expect(await read('requireEsModules', { deployTemplate: async () => ({}) })).toBe(reading);
+  });
+
+  test.each([
+    ['--experimental-require-module', 'enabled'],
+    ['--no-experimental-require-module', 'disabled'],
+  ])('the function of requireEsModules recognizes %s', async (flag, reading) => {
+    const deployTemplate = jest.fn().mockResolvedValue({});
+    jest.spyOn(LambdaClient.prototype, 'send').mockImplementation(async () => {
+      const { ZipFile } = deployTemplate.mock.lastCall[0].Resources.Function.Properties.Code;
+      const code = `${ZipFile}\nexports.handler().then((result) => console.log(JSON.stringify(result)));`;
+      return { Payload: execFileSync(process.execPath, [flag, '--no-warnings', '--eval', code]) };
+    });
+
+    expect(await read('requireEsModules', { deployTemplate })).toBe(reading);
+  });
+
+  test("the questions cover aws-cdk-lib's default runtime", () => {
+    const { name } = determineLatestNodeRuntime(new Stack(undefined, 'Stack', { env: { region: 'us-east-1' } }));
+
+    const asked = QUESTIONS.filter(({ question }) => question.includes(name)).map(({ id }) => id.replace(/\d+$/, ''));
+
+    expect(asked).toEqual(['crashListeners', 'requireEsModules', 'nodeCertificates', 'wrapperSdk']);
+  });
+});
+
 describe('a question about another service', () => {
   const deployTemplate = async () => ({});
 
@@ -227,8 +269,8 @@ cT9zSeYx3MiA5gmRzZIckXMUzQcoCXtre8Btba0zDWHwsZ/uTp4eJg7I53QM
 -----END CERTIFICATE-----`;
 
   test.each([
-    ['nodeCertificates', [ROOT, ROOT], 'present'],
-    ['nodeCertificates', [ROOT, ''], 'missing'],
+    ['nodeCertificates', [ROOT, ROOT, ROOT], 'present'],
+    ['nodeCertificates', [ROOT, ROOT, ''], 'missing'],
     ['pythonCertificates', ['', `# a comment\n${ROOT}\n`], 'system'],
     ['pythonCertificates', ['', ''], 'none'],
   ])('%s reads the files of case %# by their certificates', async (id, files, reading) => {

@@ -13,7 +13,8 @@ import { RDS_CERTIFICATES } from '../../src/deploy-task/private/database-job';
 import { DATABASE_WRAPPER } from '../../src/wire/deploy-task';
 
 /** Those that aws-cdk-lib may choose as a job's default. */
-const NODE_RUNTIMES = ['nodejs22.x', 'nodejs24.x'];
+const NODE_VERSIONS = [22, 24, 26];
+const NODE_RUNTIMES = NODE_VERSIONS.map((major) => `nodejs${major}.x`);
 const PYTHON_RUNTIME = 'python3.13';
 
 /** The trust store of Amazon Linux. */
@@ -33,6 +34,20 @@ exports.handler = async () => createRequire(__filename)('@aws-sdk/client-secrets
 
 /** Returns the source of each listener for `event.name`, as JSON. */
 const LIST_LISTENERS = 'exports.handler = async ({ name }) => JSON.stringify(process.listeners(name).map(String));';
+
+/** Returns `loaded`, or the error's code. It writes the module itself, because code in a template is a single file. */
+const REQUIRE_ES_MODULE = `const fs = require('node:fs');
+exports.handler = async () => {
+  const folder = fs.mkdtempSync(require('node:os').tmpdir() + '/es-module-');
+  fs.writeFileSync(folder + '/index.mjs', "export const result = 'loaded';");
+  try {
+    return require(folder + '/index.mjs').result;
+  } catch (error) {
+    return error.code ?? String(error);
+  } finally {
+    fs.rmSync(folder, { recursive: true });
+  }
+};`;
 
 const askForListeners = (major: number): Question => ({
   id: `crashListeners${major}`,
@@ -55,10 +70,30 @@ const askForListeners = (major: number): Question => ({
 });
 
 export const RUNTIME_QUESTIONS: readonly Question[] = [
-  ...[22, 24].map(askForListeners),
+  ...NODE_VERSIONS.map(askForListeners),
+  {
+    id: 'requireEsModules',
+    question: `Can require load an ES module on ${NODE_RUNTIMES.join(', ')}?`,
+    readings: { disabled: 'no', enabled: 'yes, on at least one of them' },
+    // No bundle relies on it. Where it is enabled, synthesis only rejects a provider that would have worked.
+    refutedBy: [],
+    emulatorLacks: GAPS.runtimes,
+    ask: async (stack) => {
+      const enabled: string[] = [];
+      for (const Runtime of NODE_RUNTIMES) {
+        const invoke = await deployFunction(stack, { Runtime, Code: { ZipFile: REQUIRE_ES_MODULE } });
+        const result = await invoke({});
+        if (result === 'loaded') enabled.push(Runtime);
+        else if (result !== 'ERR_REQUIRE_ESM') return { did: `on ${Runtime}: ${result}` };
+      }
+
+      if (enabled.length === 0) return { did: 'rejected it on each', reading: 'disabled' };
+      return { did: `loaded it on ${enabled.join(', ')}`, reading: 'enabled' };
+    },
+  },
   {
     id: 'nodeCertificates',
-    question: `Does ${RDS_CERTIFICATES} have the root certificate of RDS on ${NODE_RUNTIMES.join(' and ')}?`,
+    question: `Does ${RDS_CERTIFICATES} have the root certificate of RDS on ${NODE_RUNTIMES.join(', ')}?`,
     readings: { present: 'yes', missing: 'no' },
     refutedBy: ['missing'],
     emulatorLacks: GAPS.runtimes,
@@ -91,7 +126,7 @@ export const RUNTIME_QUESTIONS: readonly Question[] = [
   },
   {
     id: 'wrapperSdk',
-    question: `Does a Lambda handler in a .cjs file find Lambda's AWS SDK on ${NODE_RUNTIMES.join(' and ')}?`,
+    question: `Does a Lambda handler in a .cjs file find Lambda's AWS SDK on ${NODE_RUNTIMES.join(', ')}?`,
     readings: { found: 'yes', missing: 'no' },
     refutedBy: ['missing'],
     emulatorLacks: GAPS.runtimes,

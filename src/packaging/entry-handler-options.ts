@@ -16,6 +16,7 @@ export interface EntryHandlerOptions {
    *
    * The files' names and contents count for `handlerHash`. Symbolic links are followed. Files of editors and operating
    * systems, such as `.DS_Store`, are omitted. Synthesis fails if a path is missing, or is a folder without files.
+   * Other hidden files are deployed. If a file imports a package, list that in `nodeModules`.
    *
    * @default - only what the handler imports is deployed
    */
@@ -30,6 +31,9 @@ export interface EntryHandlerOptions {
    * installation, for another platform than the function's.
    *
    * Optional peers are not copied, so with `knex`, list `pg` too. Yarn's Plug'n'Play is not supported.
+   *
+   * Also list a driver that is loaded by a computed name, such as `['pg', 'pg-hstore']` for Sequelize. For a private
+   * package, name its registry in `.npmrc`, even with Yarn, or npm looks for its build in the public registry.
    *
    * @default - all packages are bundled
    */

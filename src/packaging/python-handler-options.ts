@@ -35,6 +35,9 @@ export interface PythonHandlerOptions {
    *
    * If the project or its workspace has a `uv.lock`, those versions are installed, which requires uv.
    *
+   * Packages are cached in `~/.cache/cdk-custom-resource-kit` until the requirements change. Their commands, such as
+   * `alembic`, are omitted. Build a package that must be compiled into a layer.
+   *
    * @default - `requirements.txt` in `root`, or else `pyproject.toml` in `root`, or else no packages
    */
   readonly requirements?: string;

@@ -40,6 +40,9 @@ export interface HandlerJobOptions extends LambdaFunctionJobOptions {
    * For a secret of the same account and region that is imported without its complete ARN, it holds the name. In a
    * VPC, the function needs a NAT gateway or an endpoint for Secrets Manager.
    *
+   * Import a secret with `Secret.fromSecretNameV2`, or by its complete ARN. With `fromSecretPartialArn`, a name that
+   * ends in a hyphen and six characters loses that ending, so a job for `prod/db-secret` reads `prod/db`.
+   *
    * @default - no secrets
    */
   readonly secretArns?: { [name: string]: secretsmanager.ISecret };

@@ -42,7 +42,7 @@ async function check(handler: LambdaFunction, options: CheckHandlerOptions): Pro
 }
 
 test.each([
-  ['sessions.handler.ts', 'write/handlers.md'],
+  ['sessions.handler.ts', 'write/apply.md'],
   ['cache.handler.ts', 'write/contracts-and-outputs.md'],
 ])('%s passes the check', async (file, page) => {
   const handler = loadHandler(readSample(page, file), {
@@ -64,7 +64,7 @@ test.each([
 });
 
 test('dns-record.handler.ts passes the check', async () => {
-  const handler = loadHandler(readSample('write/replacement-and-ownership.md', 'dns-record.handler.ts'), {
+  const handler = loadHandler(readSample('write/handlers.md', 'dns-record.handler.ts'), {
     './dns-api': {
       findRecord: find,
       putRecord: async (name: string, record: Fields) => things.put(name, record),
@@ -78,7 +78,7 @@ test('dns-record.handler.ts passes the check', async () => {
 });
 
 test('broker-topic.handler.ts passes the check', async () => {
-  const handler = loadHandler(readSample('write/replacement-and-ownership.md', 'broker-topic.handler.ts'), {
+  const handler = loadHandler(readSample('write/handlers.md', 'broker-topic.handler.ts'), {
     './broker-api': {
       findTopic: find,
       createTopic: async (name: string) => things.put(name, {}),
@@ -201,7 +201,7 @@ describe('with only apply', () => {
   beforeEach(() => jest.spyOn(console, 'warn').mockReturnValue());
 
   test('settings.handler.ts passes the check', async () => {
-    const handler = loadHandler(readSample('write/handlers.md', 'settings.handler.ts'));
+    const handler = loadHandler(readSample('write/apply.md', 'settings.handler.ts'));
     const examples = ['dark', 'light'].map((theme) => ({ url: `${shop.url}/settings`, settings: { theme } }));
 
     const skipped = await check(handler, { examples, observe: async () => find('/settings') });

@@ -3,7 +3,7 @@ import { aResource } from './in-process-stack';
 import { loadHandler, readSample, SAMPLES_0_10_0 } from './samples';
 import type { DefinedHandler } from '../../../lambda/runtime/define/define-handler';
 
-export const DNS_HANDLER = readSample('write/replacement-and-ownership.md', 'dns-record.handler.ts');
+export const DNS_HANDLER = readSample('write/handlers.md', 'dns-record.handler.ts');
 export const DNS_HANDLER_0_10_0 = readSample(SAMPLES_0_10_0, 'dns-record.handler.ts');
 
 export const VALUE = '192.0.2.1';

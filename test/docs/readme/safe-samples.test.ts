@@ -48,7 +48,7 @@ test('each Python handler with replace_on is named or has a checkpoint, or a fai
 
 // ../../runtimes/python/module/test_guide.py does the same for the samples in Python.
 test.each([
-  ['write/replacement-and-ownership.md', 'dns-record.handler.ts', undefined],
+  ['write/handlers.md', 'dns-record.handler.ts', undefined],
   ['operate/moving-from-aws-cdk-lib.md', 'moved-record.handler.ts', '7c9e6679-7425-40de-944b-e07fc1f90ae7'],
 ])('in %s, %s deletes the new thing if a replacement fails after it has returned', async (page, file, movedId) => {
   const records = new Map<string, unknown>(movedId === undefined ? [] : [['www', {}]]);

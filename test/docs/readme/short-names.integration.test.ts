@@ -1,11 +1,11 @@
-/** Follows docs/write/handlers.md on naming a thing after its default ID, with tables in PostgreSQL. */
+/** Follows docs/write/apply.md on naming a thing after its default ID, with tables in PostgreSQL. */
 import { Client } from 'pg';
 import { aResource, InProcessStack } from './in-process-stack';
 import { loadHandler, readSample } from './samples';
 import { Postgres } from '../../support/postgres';
 
 const LOGICAL_ID = 'CustomerSupportAssistantKnowledgeBaseDocumentEmbeddings667AA50C';
-const SHORTENED = readSample('write/handlers.md', 'sessions.handler.ts');
+const SHORTENED = readSample('write/apply.md', 'sessions.handler.ts');
 const WHOLE = SHORTENED.replaceAll('toName(id)', 'id');
 
 let postgres: Postgres;

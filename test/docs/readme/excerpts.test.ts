@@ -25,7 +25,7 @@ test.each([
 ])('the code in %s is that of examples/%s', (page, example, files) => {
   const source = dropIndentation(files.map((file) => read(`examples/${example}/${file}`)).join('\n'));
   const blocks = parseCodeBlocks(read(`docs/recipes/${page}`)).filter(({ language }) =>
-    files.some((file) => file.endsWith(`.${language}`)),
+    files.some((file) => file.endsWith(language === 'typescript' ? '.ts' : `.${language}`)),
   );
 
   expect(blocks).not.toEqual([]);

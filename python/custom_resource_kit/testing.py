@@ -40,6 +40,7 @@ class LocalResource:
 
     Keywords take what the construct of `define_construct` takes, such as nested models, URLs, dates and sets, and are
     sent as its template has them. A pydantic model in place of all properties is sent as its own JSON.
+    A `SecretStr` in that JSON is only asterisks.
 
     If the handler fails, `create` and `update` play the rollback, and then raise `DeploymentFailed`. If the rollback or
     `delete` fails, they raise `StackStuck`.

@@ -1,4 +1,4 @@
-/** Follows "Move the stack into a `Stage`" of docs/providers/relay-provider.md. */
+/** Follows "Keep a deployed `ServiceToken`" of docs/providers/relay-provider.md, for a stack that moves into a `Stage`. */
 import * as fs from 'fs';
 import * as path from 'path';
 import { Duration, Stack, Stage } from 'aws-cdk-lib';

@@ -1,4 +1,4 @@
-/** Follows "From 0.10.0" in docs/operate/upgrading.md. test_guide.py does the same for Python. */
+/** Follows "From 0.10.0" in docs/archive/earlier-versions.md. test_guide.py does the same for Python. */
 import { aRecord, DNS_HANDLER, DNS_HANDLER_0_10_0, DnsService, edit, findAdvisedMark, VALUE } from './dns-service';
 import { InProcessStack, RETAIN } from './in-process-stack';
 

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isRecord, toRecord } from '../../../local/shared/json';
 
-/** A difference that an upgrade from the last release makes on purpose. The upgrade page has a step for each. */
+/** A difference that an upgrade from the last release makes on purpose. The changelog has a step for each. */
 export interface Intended {
   /** As compare.ts prints it, such as `website/Website.template.json Resources.Site.Properties.prefix`. */
   readonly place: string;

@@ -17,15 +17,16 @@ export interface CdkOptions {
   readonly exitStatus?: number;
 }
 
+/** @returns the CLI's output */
 export async function cdk(
   args: readonly string[],
   { environment = {}, exitStatus = 0 }: CdkOptions = {},
-): Promise<void> {
-  await new Promise<void>((resolve, reject) => {
+): Promise<string> {
+  return new Promise<string>((resolve, reject) => {
     const env = { ...process.env, NO_COLOR: '1', CI: 'true', NODE_EXTRA_CA_CERTS: '', ...environment };
     execFile(process.execPath, [CDK, ...args, '--no-notices'], { cwd: ROOT, env }, (error, stdout, stderr) => {
       const status = error === null ? 0 : (error.code ?? error.signal);
-      if (status === exitStatus) return resolve();
+      if (status === exitStatus) return resolve(stdout + stderr);
       const fault = `The exit status is ${status} instead of ${exitStatus}.`;
       reject(new Error(`cdk ${args.join(' ')}: ${fault}\n${stdout}${stderr}`));
     });

@@ -35,8 +35,7 @@ print(len(dropped))
 
 const SAMPLES = ['providers/relay-provider.md', 'operate/moving-from-aws-cdk-lib.md'].flatMap((page) =>
   parseCodeBlocks(readFileSync(join(__dirname, '..', '..', '..', 'docs', page), 'utf8'))
-    // before.py is the crhelper function that its page replaces.
-    .filter(({ code }) => code.includes('def handler(event') && !code.startsWith('# before.py'))
+    .filter(({ code }) => code.includes('def handler(event'))
     .map(({ code }, index) => ({ name: `sample ${index + 1} of ${page}`, code })),
 );
 

@@ -11,6 +11,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { drawTerminal } from './terminal-picture';
 import { parseCodeBlocks, parseFileName } from '../../test/docs/readme/code-blocks';
+import { SecretsService } from '../../test/docs/readme/secrets-service';
 import { UserProject } from '../../test/docs/readme/user-project';
 import { Postgres } from '../../test/support/postgres';
 
@@ -44,11 +45,16 @@ export function drawRollback(output: string): string {
   ]);
 }
 
-async function deploy(project: UserProject, database: Postgres, name: string): Promise<string> {
+async function deploy(
+  project: UserProject,
+  database: Postgres,
+  secrets: SecretsService,
+  name: string,
+): Promise<string> {
   const tutorial = readFileSync(join(ROOT, 'docs', 'start', 'getting-started.md'), 'utf8');
   for (const block of parseCodeBlocks(tutorial).filter(({ language }) => language === 'mts')) {
-    const code = block.code.replace("name: 'bob'", `name: '${name}'`).replace("'5433'", `'${database.port}'`);
-    project.write(join('lib', parseFileName(block)), code);
+    const code = block.code.replace("name: 'bob'", `name: '${name}'`).replace('5433', `${database.port}`);
+    project.write(parseFileName(block), code);
   }
   project.write('app.ts', APP);
   const synthesis = await project.run(['--require', require.resolve('tsx/cjs'), 'app.ts']);
@@ -56,22 +62,24 @@ async function deploy(project: UserProject, database: Postgres, name: string): P
 
   project.write('terminal.cjs', 'process.stdout.isTTY = true; delete process.env.NO_COLOR;');
   const cli = join(ROOT, 'lib-node', 'local', 'cli', 'main.js');
-  const { stdout, stderr } = await project.run(['--require', './terminal.cjs', cli, ...DEPLOY]);
+  const { stdout, stderr } = await project.run(['--require', './terminal.cjs', cli, ...DEPLOY, ...secrets.options]);
   return stdout + stderr;
 }
 
 async function main(): Promise<void> {
   const database = await Postgres.start();
+  const secrets = await new SecretsService().start();
   const project = new UserProject();
   try {
-    assert.match(await deploy(project, database, 'bob'), /AppStack: CREATE_COMPLETE/);
-    const output = await deploy(project, database, 'postgres');
+    assert.match(await deploy(project, database, secrets, 'bob'), /AppStack: CREATE_COMPLETE/);
+    const output = await deploy(project, database, secrets, 'postgres');
     assert.match(output, /AppStack: UPDATE_ROLLBACK_COMPLETE/);
     const address = `postgres://postgres@localhost:${database.port}/postgres?sslmode=disable`;
     assert.equal(execFileSync('psql', ['-XAtc', USERS.query, address], { encoding: 'utf8' }), USERS.output);
     writeFileSync(PICTURE, drawRollback(output));
   } finally {
     project.remove();
+    await secrets.close();
     await database.stop();
   }
 }

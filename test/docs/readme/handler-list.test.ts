@@ -9,7 +9,7 @@ const ROOT = path.join(__dirname, '..', '..', '..');
 const CHECKED_BY = {
   'README.md: // lib/tenant.handler.ts': 'docs/readme/quick-start.integration.test.ts',
   'getting-started.md: // lib/database-user.handler.ts': 'docs/readme/readme.integration.test.ts',
-  'getting-started-python.md: # password/handler/index.py': 'package/consumers/python/tests/test_first_resource.py',
+  'getting-started-python.md: # users/handler/index.py': 'package/consumers/python/tests/test_first_resource.py',
   'contracts-and-outputs.md: // cache.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
   'apply.md: // settings.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
   'apply.md: // sessions.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',

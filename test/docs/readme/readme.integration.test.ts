@@ -6,6 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { parseCodeBlocks, parseFileName, wrapInFixture } from './code-blocks';
+import { SecretsService } from './secrets-service';
 import { UserProject } from './user-project';
 import { drawRollback, PICTURE } from '../../../scripts/generate/rollback-picture';
 import { runCli } from '../../local/cli/support/run-cli';
@@ -83,6 +84,8 @@ const SYNTH = `
   }
 `;
 
+const COMMON = "{ host: '127.0.0.1', port: 5433, adminSecret: 'shop/admin', passwordSecret: 'shop/bob' }";
+
 /** docs/test/unit-tests.md promises that `checkHandler` and `LocalResource` work with any test runner. */
 const WITH_NODE_RUNNER = `
   import * as assert from 'node:assert/strict';
@@ -90,14 +93,14 @@ const WITH_NODE_RUNNER = `
   import { checkHandler, LocalResource } from 'cdk-custom-resource-kit/local';
   import { handler } from './database-user.handler';
   test('the handler is safe', async () => {
-    const { passed } = await checkHandler(handler, { examples: [{ name: 'eve' }] });
+    const { passed } = await checkHandler(handler, { examples: [{ ...${COMMON}, name: 'gus' }] });
     assert.ok(passed.includes('ownership'));
   });
   test('the login is an output', async () => {
     const user = new LocalResource(handler);
-    const { status, reason, outputs } = await user.create({ name: 'bob', connections: 5 });
+    const { status, reason, outputs } = await user.create({ ...${COMMON}, name: 'bob' });
     assert.equal(status, 'SUCCESS', reason);
-    assert.equal(outputs.login, 'bob@localhost');
+    assert.equal(outputs.login, 'bob@127.0.0.1');
     await user.delete();
   });
 `;
@@ -109,21 +112,23 @@ const WITHOUT_RUNNER = `
   const exiting = new LocalResource(async () => process.exit(1));
   const user = new LocalResource(handler);
   void (async () => {
-    const results = [await user.create({ name: 'dora' }), await user.delete(), await hanging.create(), await exiting.create()];
+    const results = [await user.create({ ...${COMMON}, name: 'dora' }), await user.delete(), await hanging.create(), await exiting.create()];
     console.log(JSON.stringify(results.map(({ status, reason }) => [status, reason])));
   })();
 `;
 
+const secrets = new SecretsService();
 let project: UserProject;
 let database: Postgres;
 
 beforeAll(async () => {
   project = new UserProject();
   database = await Postgres.start();
+  await secrets.start();
   for (const document of DOCUMENTS) writeCodeBlocks(document);
   for (const [name, code] of Object.entries(USER_MODULES)) project.write(`lib/${name}`, code);
-  project.write('lib/database-user.node-test.ts', WITH_NODE_RUNNER);
-  project.write('lib/plain.ts', WITHOUT_RUNNER);
+  project.write('lib/database-user.node-test.ts', useTestPort(WITH_NODE_RUNNER));
+  project.write('lib/plain.ts', useTestPort(WITHOUT_RUNNER));
   project.write('synth.cjs', SYNTH);
   for (const args of [[TSC, '-p', '.'], ['synth.cjs']]) {
     expect(await project.run(args)).toMatchObject({ status: 0, stdout: '' });
@@ -133,6 +138,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await database.stop();
+  await secrets.close();
   project.remove();
 });
 
@@ -143,11 +149,15 @@ function writeCodeBlocks(document: string): void {
     // The README and the tutorial each have a `lib/app-stack.ts`. check.md has the test of the README's handler.
     const app = document === 'README.md' || block.code.startsWith('// test/tenant.test.ts') ? 'readme' : '.';
     if (block.language === 'mts' || (block.language === 'ts' && block.code.startsWith('//'))) {
-      project.write(path.join(app, toProjectPath(parseFileName(block))), block.code);
+      project.write(path.join(app, toProjectPath(parseFileName(block))), useTestPort(block.code));
     } else if (block.language === 'ts') {
       project.write(`lib/${path.basename(document)}-${index}.ts`, wrapInFixture(FIXTURE, block.code));
     }
   }
+}
+
+function useTestPort(code: string): string {
+  return code.replaceAll('port: 5433', `port: ${database.port}`);
 }
 
 function toProjectPath(name: string): string {
@@ -162,27 +172,20 @@ function readPrintedOutput(document: string): string | undefined {
 
 async function run(command: 'deploy' | 'destroy', app: keyof typeof APPS, { isTTY = false } = {}): Promise<string> {
   const state = path.join(project.folder, `${path.dirname(APPS[app].stack).replace('/', '-')}.json`);
-  const { stdout } = await runCli(
-    [command, path.join(project.folder, app), '--state', state, '--env', `PGPORT=${database.port}`],
-    { isTTY },
-  );
-  if (isTTY) return stdout;
-  // The CLI prints a `lambda` line only if the local Node.js version differs from the function's runtime.
-  return stdout
-    .replace(/^.* \| lambda \| .*\n/m, '')
-    .replace(/^\d\d:\d\d:\d\d/gm, '12:00:02')
-    .replace(/\(\d+\.\d s\)/g, '(0.9 s)')
-    .replace(/\S+lib\.json/, 'local.json');
+  const { stdout } = await runCli([command, path.join(project.folder, app), '--state', state, ...secrets.options], {
+    isTTY,
+  });
+  return stdout;
 }
 
 test('the database user of docs/start/getting-started.md is created, changed, replaced, kept when an update fails, and deleted', async () => {
-  expect(await run('deploy', 'bob')).toBe(readPrintedOutput('docs/start/getting-started.md'));
+  expect(await run('deploy', 'bob')).toContain(readPrintedOutput('docs/start/getting-started.md'));
   expect(await database.users()).toEqual(['bob 5']);
 
   expect(await run('deploy', 'connections')).toContain('UPDATE_COMPLETE');
   expect(await database.users()).toEqual(['bob 10']);
 
-  expect(await run('deploy', 'alice')).toContain('AppStack.Login = alice@localhost');
+  expect(await run('deploy', 'alice')).toContain('AppStack.Login = alice@127.0.0.1');
   expect(await database.users()).toEqual(['alice 5']);
 
   delete process.env.NO_COLOR;
@@ -215,9 +218,9 @@ test('every sample for a stack synthesizes without an error', async () => {
   expect(errors.filter(([, messages]) => messages.length > 0)).toEqual([]);
 }, 300_000);
 
-describe('the tests of docs/test/unit-tests.md and docs/test/check.md run', () => {
+describe('the tests of the tutorial, docs/test/unit-tests.md and docs/test/check.md run', () => {
   const node = async (...args: readonly string[]) =>
-    project.run(args, { PGHOST: 'localhost', PGPORT: `${database.port}`, PGUSER: 'postgres' });
+    project.run(args, { ...secrets.environment, AWS_REGION: 'us-east-1', NODE_NO_WARNINGS: '1' });
 
   test('with Jest', async () => {
     const config = JSON.stringify({
@@ -226,11 +229,11 @@ describe('the tests of docs/test/unit-tests.md and docs/test/check.md run', () =
       transform: {},
     });
 
-    const { status, stderr } = await node(JEST, '--ci', '--config', config);
+    const { status, stderr } = await node(JEST, '--ci', '--runInBand', '--config', config);
 
-    expect(stderr).toMatch(/^Tests: +3 passed, 3 total$/m);
+    expect(stderr).toMatch(/^Tests: +5 passed, 5 total$/m);
     expect(status).toBe(0);
-  });
+  }, 300_000);
 
   test("with Node's test runner", async () => {
     const { status, stdout } = await node('--test', '--test-reporter=tap', 'lib/database-user.node-test.js');

@@ -97,7 +97,7 @@ python() {
   cp "$root"/docs/{start/getting-started-python,operate/lost-things,ready-made/{aws-call,deploy-task,bucket-*}}.md .
   python3 -m venv .venv
   .venv/bin/pip install --quiet --disable-pip-version-check --no-compile --requirement requirements.txt "$dist"/python/*.whl
-  run_pytest
+  PGLITE_SERVER=$root/node_modules/@electric-sql/pglite-socket/dist/scripts/server.js run_pytest
   # The oldest version that the manual allows.
   .venv/bin/pip install --quiet --disable-pip-version-check --no-compile --target "$work/python-oldest" --upgrade pydantic==2.8.0
   PYTHONPATH=$work/python-oldest run_pytest tests/test_random_types.py

@@ -175,6 +175,34 @@ def test_a_topic_that_has_lost_its_mark_is_updated_once_it_has_the_one_in_the_re
     assert broker.find("orders") is None
 
 
+def test_an_existing_topic_is_adopted_once_it_has_the_mark_in_the_reason() -> None:
+    broker, resource = import_module("broker"), LocalResource(import_module("topic").handler)
+    broker.create("orders", description="")
+    with pytest.raises(DeploymentFailed) as failure:
+        resource.create(name="orders")
+
+    (mark,) = re.findall(r"set its mark to (\w+)", str(failure.value))
+    broker.configure("orders", description=mark)
+    resource.create(name="orders", retention_days=1)
+
+    assert broker.find("orders")["retention_days"] == 1
+
+
+def test_a_topic_without_a_mark_is_renamed_but_only_to_a_name_that_is_free() -> None:
+    code = find_sample("topic").replace('["name"]', '["name"], has_mark=False')
+    code = code.replace('Found(mark=topic["description"])', "topic").replace(", description=request.owner", "")
+    broker, resource = import_module("broker"), LocalResource(load("unmarked", code).handler)
+    broker.create("taken", retention_days=99)
+    resource.create(name="orders")
+
+    with pytest.raises(DeploymentFailed, match="already exists"):
+        resource.update(name="taken")
+    resource.update(name="sales")
+
+    assert broker.find("orders") is None
+    assert [broker.find(name)["retention_days"] for name in ("sales", "taken")] == [7, 99]
+
+
 def test_a_dataclass_that_extends_found_lets_apply_reject_a_change() -> None:
     code = find_sample("topic")
     code = code.replace("handler = ", "@dataclass(frozen=True)\nclass Kept(Found):\n    days: int\n\n\nhandler = ")

@@ -2,98 +2,134 @@
 
 import os
 import re
+import socket
 import subprocess
 import sys
+import time
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
-import boto3
+import psycopg
 import pydantic
 import pytest
-from moto.server import ThreadedMotoServer
 
 COMMAND = Path(sys.executable).with_name("cdk-custom-resource-kit")
 
-QUICK_OBSERVER = """
-import json, os, sys
-from http.client import HTTPConnection
 
-server = HTTPConnection(sys.argv[1].removeprefix("http://"))
-headers = {
-    "Authorization": "AWS4-HMAC-SHA256 Credential=test/20270101/us-east-1/ssm/aws4_request",
-    "Content-Type": "application/x-amz-json-1.1",
-    "X-Amz-Target": "AmazonSSM.GetParameter",
-}
-server.request("POST", "/", json.dumps({"Name": "/shop/" + os.environ["PHYSICAL_ID"], "WithDecryption": True}), headers)
-print(json.load(server.getresponse())["Parameter"]["Value"])
-"""
-"""Does what the page's observe.py does, without importing boto3."""
+def find_free_port() -> int:
+    with socket.create_server(("127.0.0.1", 0)) as probe:
+        return int(probe.getsockname()[1])
+
+
+def is_listening(port: int) -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
 @pytest.fixture
 def endpoint(monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
-    server = ThreadedMotoServer("127.0.0.1", 0, verbose=False)
-    server.start()
-    yield f"http://127.0.0.1:{server.get_host_and_port()[1]}"
-    server.stop()
+    port = find_free_port()
+    env = {"BIND_HOST": "127.0.0.1", "IOT_MTLS_ENABLED": "0", "SFTP_ENABLED": "0", "GATEWAY_PORT": str(port)}
+
+    with subprocess.Popen([COMMAND.with_name("ministack")], env={**os.environ, **env}) as server:
+        try:
+            while not is_listening(port):
+                assert server.poll() is None
+                time.sleep(0.1)
+            yield f"http://127.0.0.1:{port}"
+        finally:
+            server.kill()
 
 
-def test_the_first_resource_is_deployed_replaced_checked_and_tested_as_printed(tmp_path: Path, endpoint: str) -> None:
-    def run(*command: object) -> str:
+@contextmanager
+def start_postgres() -> Iterator[int]:
+    """Starts the page's server, whose program run.sh names, and yields its port."""
+    port = find_free_port()
+    command = ["node", "--liftoff-only", os.environ["PGLITE_SERVER"], f"--port={port}", "--max-connections=10"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as server:
+        try:
+            assert any("listening" in line for line in server.stdout or [])
+            yield port
+        finally:
+            server.kill()
+
+
+@pytest.fixture
+def ports() -> Iterator[tuple[int, int]]:
+    with start_postgres() as first, start_postgres() as second:
+        yield first, second
+
+
+def list_users(port: int) -> dict[str, int]:
+    """Returns the connection limit of each user that has a password."""
+    query = "SELECT rolname, rolconnlimit FROM pg_authid WHERE rolpassword IS NOT NULL AND NOT rolsuper"
+    with psycopg.connect(host="127.0.0.1", port=port, user="postgres") as database:
+        return dict(database.execute(query).fetchall())
+
+
+def test_the_first_resource_is_deployed_moved_checked_and_tested_as_printed(
+    tmp_path: Path, endpoint: str, ports: tuple[int, int]
+) -> None:
+    def run(script: str, status: int = 0) -> str:
+        path = f"{COMMAND.parent}{os.pathsep}{os.environ['PATH']}"
         # The user's own cache may have AWS packages.
-        env = {**os.environ, "CDK_OUTDIR": "cdk.out", "XDG_CACHE_HOME": str(tmp_path / ".cache")}
-        process = subprocess.run(list(map(str, command)), cwd=tmp_path, env=env, capture_output=True, text=True)
-        assert process.returncode == 0, process.stdout + process.stderr
+        env = {**os.environ, "PATH": path, "CDK_OUTDIR": "cdk.out", "XDG_CACHE_HOME": str(tmp_path / ".cache")}
+        process = subprocess.run(["sh", "-ec", script], cwd=tmp_path, env=env, capture_output=True, text=True)
+        assert process.returncode == status, process.stdout + process.stderr
         return process.stdout
 
-    def deploy() -> str:
-        run(sys.executable, "app.py")
-        output = run(COMMAND, "deploy", "cdk.out", "--state", "local.json", "--endpoint", endpoint)
-        return re.findall(r"^Shop\.Parameter = (\S+)$", output, re.MULTILINE)[0]
+    def find_command(start: str) -> str:
+        [command] = re.findall(rf"^{start}(?:.*\\\n)*.*$", page, re.MULTILINE)
+        return str(command)
 
-    def measure_passwords() -> dict[str, int]:
-        ssm = boto3.Session("test", "test", region_name="us-east-1").client("ssm", endpoint_url=endpoint)
-        found = ssm.get_parameters_by_path(Path="/shop", Recursive=True, WithDecryption=True)["Parameters"]
-        return {parameter["Name"]: len(parameter["Value"]) for parameter in found}
+    def deploy(old: str = "", new: str = "", status: int = 0) -> str:
+        app = tmp_path / "app.py"
+        app.write_text(app.read_text().replace(old, new))
+        return run(f"python app.py; {find_command('cdk-custom-resource-kit deploy')}", status)
 
-    def run_printed(program: str, *options: object) -> str:
-        [arguments] = re.findall(rf"^{program}( .*|)$", page, re.MULTILINE)
-        return run(COMMAND.with_name(program), *arguments.split(), *options)
-
+    first, second = ports
     page = Path("getting-started-python.md").read_text()
-    run("sh", "-ec", re.findall(r"^mkdir .*\ntouch .*$", page, re.MULTILINE)[0])
-    for name, code in re.findall(r"```(?:py|ini)\n# (\S+)\n(.*?)```", page, re.DOTALL):
-        (tmp_path / name).write_text(code.replace("http://127.0.0.1:4566", endpoint))
+    page = re.sub(r"\b5433\b", str(first), page).replace("http://127.0.0.1:4566", endpoint)
+    for start in ("mkdir", "touch", "echo"):
+        run(find_command(start))
+    for name, code in re.findall(r"```py\n# (\S+)\n(.*?)```", page, re.DOTALL):
+        (tmp_path / name).write_text(code)
+    run(f"{find_command('curl')} --fail --noproxy '*'")
 
-    assert "no issues found in 5 source files" in run_printed("mypy", "--config-file", Path("pyproject.toml").resolve())
-    assert (deploy(), measure_passwords()) == ("/shop/database/1", {"/shop/database/1": 43})
+    config = Path("pyproject.toml").resolve()
+    assert "no issues found in 5 source files" in run(f"{find_command('mypy')} --config-file {config}")
+    assert "Shop.Login = bob@127.0.0.1" in deploy()
+    assert list_users(first) == {"bob": 5}
 
-    app = tmp_path / "app.py"
-    app.write_text(app.read_text().replace("generation=1", "generation=2"))
-    assert (deploy(), measure_passwords()) == ("/shop/database/2", {"/shop/database/2": 43})
-    # The check would start this script dozens of times.
-    assert len(run("env", "PHYSICAL_ID=database/2", sys.executable, "observe.py").strip()) == 43
+    deploy('name="bob"', 'name="alice", connections=10')
+    assert "UPDATE_ROLLBACK_COMPLETE" in deploy('"alice"', '"postgres"', status=1)
+    assert list_users(first) == {"alice": 10}
 
-    run(COMMAND, "destroy", "cdk.out", "--state", "local.json")
-    [example] = re.findall(r"--example '(.*?)'", page)
-    (tmp_path / "quick.py").write_text(QUICK_OBSERVER)
-    observe = f"{sys.executable} -S quick.py {endpoint}"
-    report = run(COMMAND, "check", "cdk.out", "--example", example, "--endpoint", endpoint, "--observe", observe)
+    deploy('name="postgres"', 'name="bob"')
+    assert "Shop.Login = bob@localhost" in deploy('"127.0.0.1"', '"localhost"')
+    assert list_users(first) == {"bob": 10}
+
+    deploy(f"port={first}", f"port={second}")
+    assert (list_users(first), list_users(second)) == ({"bob": 10}, {"bob": 10})
+
+    deploy(f"port={second}", f"port={first}")
+    run(find_command("cdk-custom-resource-kit destroy"))
     [printed] = re.findall(r"```text\n(.*?)```", page, re.DOTALL)
-    assert report.partition("\n\n")[2] == printed
-    assert measure_passwords() == {}
+    assert printed in run(find_command("cdk-custom-resource-kit check"))
+    assert list_users(first) == {}
 
     # One of pydantic's requirements has a file that pytest takes for a test.
-    (tmp_path / "password/requirements.txt").write_text(f"pydantic=={pydantic.VERSION}\n")
-    run(sys.executable, "app.py")
+    (tmp_path / "users/requirements.txt").write_text(f"pydantic=={pydantic.VERSION}\n")
+    run("python app.py")
     assert list(tmp_path.glob("cdk.out/asset.*/annotated_types/test_cases.py"))
-    assert "1 passed" in run_printed("pytest")
-    assert measure_passwords() == {}
+    assert "1 passed" in run(find_command("pytest"))
+    assert list_users(first) == {}
 
     # This needs aws-cdk-lib, which the command takes from its wheel.
     (tmp_path / "loose.py").write_text("def on_event(event, context):\n    return {}\n")
-    assert "behind aws-cdk-lib's Provider" in run(COMMAND, "check", "loose.py")
+    assert "behind aws-cdk-lib's Provider" in run("cdk-custom-resource-kit check loose.py")
 
 
 def test_the_command_does_not_start_jsii(tmp_path: Path) -> None:

@@ -46,5 +46,5 @@ test('each complete handler in the README, the tutorials, docs/write and the rec
 });
 
 test.each([...new Set(Object.values(CHECKED_BY))])('test/%s runs the check', (file) => {
-  expect(read(`test/${file}`)).toMatch(/checkHandler\(|['"]check['"]/);
+  expect(read(`test/${file}`)).toMatch(/checkHandler\(|['"](?:cdk-custom-resource-kit )?check['"]/);
 });

@@ -77,21 +77,21 @@ describe('a job becomes an ES module', () => {
     expect([synthesize(job), synthesize(job), invoke(job)]).toEqual(['index.mjs', 'index.mjs', ['found', 'found']]);
   });
 
-  test('and its version follows its code, but not its format', () => {
-    const unknown = new lambda.Runtime('nodejs26.x', lambda.RuntimeFamily.NODEJS);
+  test('on every runtime, and its version follows only its code', () => {
+    const newest = new lambda.Runtime('nodejs26.x', lambda.RuntimeFamily.NODEJS);
     const jobs = [
       aJob(aProject(), {}, { runtime: lambda.Runtime.NODEJS_24_X }),
-      aJob(aProject(), {}, { runtime: unknown }),
+      aJob(aProject(), {}, { runtime: newest }),
       aJob(aProject({ 'handler.ts': `${returning('word')} console.log(1);` })),
     ];
 
-    const [esModule, commonJs, edited] = jobs.map((job) =>
+    const [older, newer, edited] = jobs.map((job) =>
       Template.fromStack(Stack.of(job)).findResources('Custom::DeployTask'),
     );
 
-    expect(jobs.map(synthesize)).toEqual(['index.mjs', 'index.js', 'index.mjs']);
-    expect(esModule).toEqual(commonJs);
-    expect(esModule).not.toEqual(edited);
+    expect(jobs.map(synthesize)).toEqual(['index.mjs', 'index.mjs', 'index.mjs']);
+    expect(newer).toEqual(older);
+    expect(older).not.toEqual(edited);
   });
 });
 

@@ -2,6 +2,7 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import { Template } from 'aws-cdk-lib/assertions';
+import { Runtime, RuntimeFamily } from 'aws-cdk-lib/aws-lambda';
 import { DeployTask, type EntryHandlerOptions, Job, ProviderHandler } from '../../../src';
 import { aFolder, aStack, removeTemporaryFolders, ROOT } from '../support';
 
@@ -29,10 +30,14 @@ function aProject(files: Record<string, string>): string {
   return folder;
 }
 
-function synth(folder: string, options: EntryHandlerOptions): { readonly version: unknown; readonly code: unknown } {
+function synth(
+  folder: string,
+  options: EntryHandlerOptions,
+  runtime?: Runtime,
+): { readonly version: unknown; readonly code: unknown } {
   const stack = aStack();
   const handler = ProviderHandler.fromEntry(path.join(folder, 'job.mjs'), options);
-  new DeployTask(stack, 'Seed', { job: Job.fromHandler(handler) });
+  new DeployTask(stack, 'Seed', { job: Job.fromHandler(handler, { runtime }) });
 
   const template = Template.fromStack(stack);
   const [task] = Object.values(template.findResources('Custom::DeployTask'));
@@ -68,4 +73,14 @@ describe.each<[string, Record<string, string>, EntryHandlerOptions]>([
 
     expect(synth(folder, options).version).not.toBe(before.version);
   });
+});
+
+test('a job that has `using` keeps its version and its code on every runtime', () => {
+  const folder = aProject({ 'job.mjs': 'export const handler = async (lock) => { await using held = lock; };' });
+
+  const [oldest, ...others] = [20, 22, 24, 26].map((major) =>
+    synth(folder, {}, new Runtime(`nodejs${major}.x`, RuntimeFamily.NODEJS)),
+  );
+
+  expect(others).toEqual([oldest, oldest, oldest]);
 });

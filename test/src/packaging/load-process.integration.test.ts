@@ -1,0 +1,42 @@
+/** One process serves consecutive loads, and no bundle affects the next one's. */
+import type { Load } from '../../../src/packaging/node/findings';
+import { loadInProcess } from '../../../src/packaging/node/load-process';
+
+const load = (bundle: string): Load =>
+  loadInProcess({ bundle, kind: 'first', variables: 'set', exportName: 'handler', use: 'provider' });
+
+const EXPORT = 'exports.handler = () => {};';
+
+/** The `process` of the program itself, and not the stub. */
+const REAL_PROCESS = 'require.constructor("return process")()';
+
+const findProcessId = (): number => Number(load(`throw new Error(${REAL_PROCESS}.pid)`).failure);
+
+test('consecutive loads share a process, which ends after them', async () => {
+  const [first, second] = [findProcessId(), findProcessId()];
+
+  const isRunning = (): boolean => {
+    try {
+      return process.kill(first, 0);
+    } catch {
+      return false;
+    }
+  };
+  while (isRunning()) await new Promise((resolve) => setTimeout(resolve, 20));
+
+  expect(second).toBe(first);
+  expect(findProcessId()).not.toBe(first);
+});
+
+test.each([
+  ['changes globals', `globalThis.seen = 1; Object.prototype.seen = 1; ${EXPORT}`, undefined],
+  ['leaves a rejected promise', `Promise.reject(new Error()); ${EXPORT}`, undefined],
+  ['keeps running afterwards', `(async () => { for (;;) await 0; })(); ${EXPORT}`, undefined],
+  ['crashes the process', `${REAL_PROCESS}.kill(${REAL_PROCESS}.pid, "SIGKILL")`, 'The code does not finish loading'],
+])('a bundle that %s does not affect the next load', (_name, bundle, failure) => {
+  expect(load(bundle).failure).toBe(failure);
+
+  const next = load(`if (globalThis.seen) throw new Error('seen'); ${EXPORT}`);
+
+  expect(next).toEqual({ problem: '', warnings: [], handlers: [], readsVariables: false });
+});

@@ -1,6 +1,6 @@
 // Measures the CPU time of a probe that bundles, on Linux. The shell's `times` also counts child processes.
 const { execFileSync } = require('node:child_process');
-const { readdirSync, readFileSync } = require('node:fs');
+const { readdirSync, readFileSync, writeSync } = require('node:fs');
 
 /** Starts the probe again in `cwd` to run `work`, and prints the milliseconds of that process and its children. */
 exports.printCpuTime = (work, cwd) => {
@@ -10,9 +10,9 @@ exports.printCpuTime = (work, cwd) => {
   }
 
   work();
-  // `times` misses the service of esbuild, which is still running.
-  const esbuild = require.cache[require.resolve('esbuild')];
-  if (esbuild !== undefined) console.log(`esbuild ${measureChildren()}`);
+  // `times` misses the children that are still running, such as esbuild's service. Once they end, it would count them.
+  writeSync(1, `running ${measureChildren()}\n`);
+  process.exit();
 };
 
 /** Returns the CPU time of the children that are still running, in ms. Linux counts it in hundredths of a second. */
@@ -29,5 +29,5 @@ function measure(cwd) {
   const env = { ...process.env, CDK_VALIDATION: 'false' };
   const output = execFileSync('bash', command, { cwd, env, encoding: 'utf8', stdio: 'pipe' });
   const seconds = [...output.matchAll(/(\d+)m([\d.,]+)s/g)].map(([, m, s]) => m * 60 + Number(s.replace(',', '.')));
-  return seconds.reduce((sum, one) => sum + one * 1000, Number(/^esbuild (\d+)/m.exec(output)?.[1] ?? 0));
+  return seconds.reduce((sum, one) => sum + one * 1000, Number(/^running (\d+)/m.exec(output)?.[1] ?? 0));
 }

@@ -3,14 +3,13 @@ const { mkdtempSync } = require('node:fs');
 const { join } = require('node:path');
 const { printCpuTime } = require('./cpu-time');
 
-const [kind, sdk, count, project] = process.argv.slice(2);
+const [kind, sdk, count, format, project] = process.argv.slice(2);
 
 /** Each returns a service token. */
 const kinds = {
   ours(stack, id, entry) {
     const { ProviderHandler, ResourceProvider } = require('../../lib');
-    const handler = ProviderHandler.fromEntry(entry, sdk === 'bundled' ? {} : { externalModules: ['@aws-sdk/*'] });
-    return new ResourceProvider(stack, id, { handler }).serviceToken;
+    return new ResourceProvider(stack, id, { handler: ProviderHandler.fromEntry(entry) }).serviceToken;
   },
   provider(stack, id, entry) {
     const { NodejsFunction } = require('aws-cdk-lib/aws-lambda-nodejs');
@@ -18,7 +17,7 @@ const kinds = {
     const onEventHandler = new NodejsFunction(stack, `${id}Function`, {
       entry,
       runtime: require('aws-cdk-lib/aws-lambda').Runtime.NODEJS_22_X,
-      bundling: sdk === 'bundled' ? { minify: true, keepNames: true, bundleAwsSDK: true } : {},
+      bundling: { format, ...(sdk === 'bundled' && { minify: true, keepNames: true, bundleAwsSDK: true }) },
     });
     return new Provider(stack, id, { onEventHandler }).serviceToken;
   },

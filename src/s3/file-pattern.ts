@@ -31,6 +31,18 @@ export function createExcludeTest(patterns: readonly string[], compile: CompileG
 
   const isExcluded = (path: string): boolean =>
     rules.find(({ isRootOnly, matches }) => !(isRootOnly && path.includes('/')) && matches(path))?.excludes ?? false;
-  return (name) =>
-    rules.length > 0 && [...name.matchAll(/\/|$/g)].some(({ index }) => isExcluded(name.slice(0, index)));
+
+  // Many files share a directory, so each is tested once.
+  const directories = new Map<string, boolean>();
+  const isInExcludedDirectory = (path: string): boolean => {
+    const end = path.lastIndexOf('/');
+    if (end < 0) return false;
+
+    const directory = path.slice(0, end);
+    const result = directories.get(directory) ?? (isInExcludedDirectory(directory) || isExcluded(directory));
+    directories.set(directory, result);
+    return result;
+  };
+
+  return (name) => rules.length > 0 && (isInExcludedDirectory(name) || isExcluded(name));
 }

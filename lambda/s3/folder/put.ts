@@ -7,6 +7,7 @@ import {
   UploadPartCommand,
 } from '@aws-sdk/client-s3';
 import type { ReadContent } from './archive';
+import { putNew } from './put-new';
 import type { Version } from './release';
 import type { ObjectContext } from '../shared/context';
 import { explainError } from '../shared/errors';
@@ -56,6 +57,10 @@ export async function put(s3Context: ObjectContext, upload: Upload, replaced: Re
 async function putWhole(s3Context: ObjectContext, upload: Upload, condition: Condition): Promise<void> {
   const { s3, bucket: Bucket, key: Key, signal } = s3Context;
   const body = await readBody(upload);
+  if (condition.IfNoneMatch !== undefined && Buffer.isBuffer(body.Body)) {
+    return putNew(s3Context, { ...upload, content: body.Body });
+  }
+
   const command = new PutObjectCommand({
     Bucket,
     Key,

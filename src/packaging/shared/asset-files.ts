@@ -63,11 +63,15 @@ export function walkFolder(root: string, isOmitted: (file: string) => boolean = 
     const real = fs.realpathSync(entry.file);
     if (above.includes(real)) return [{ ...link, problem: 'is a symbolic link that leads to a folder above it' }];
 
+    // Joining the paths of each file would take most of the walk's time.
+    const namePrefix = entry.name === '' ? '' : `${entry.name}/`;
+    const filePrefix = path.join(entry.file, '_').slice(0, -1);
+
     return fs
       .readdirSync(entry.file, { withFileTypes: true })
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .flatMap((found) => {
-        const child = { name: path.posix.join(entry.name, found.name), file: path.join(entry.file, found.name) };
+        const child = { name: namePrefix + found.name, file: filePrefix + found.name };
         if (isOmitted(child.file)) return [];
         return found.isFile() ? [child] : visit(child, [...above, real], found.isSymbolicLink() ? child : link);
       });

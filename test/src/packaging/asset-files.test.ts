@@ -91,7 +91,7 @@ describe("this library's own functions", () => {
   });
 });
 
-test("an app has the same template and modes under umask 077, with Finder's files in its folders", () => {
+test("an app has the same template, and its functions the same modes, under umask 077, with Finder's files in its folders", () => {
   const sources = {
     'migrate.ts': 'export const handler = () => 1;',
     'sql/run': '#!/bin/sh',
@@ -113,7 +113,8 @@ test("an app has the same template and modes under umask 077, with Finder's file
       ].forEach((handler, index) => new DeployTask(stack, `Task${index}`, { job: Job.fromHandler(handler) }));
       new BucketFolder(stack, 'Site', { bucket: new s3.Bucket(stack, 'Bucket'), path: path.join(root, 'site') });
       const { template } = app.synth().getStackByName('Stack');
-      const files = walkFolder(app.outdir).filter(({ name }) => name.startsWith('asset.'));
+      // A BucketFolder's function reads its files from the archive, and ignores their modes.
+      const files = walkFolder(app.outdir).filter(({ name }) => name.startsWith('asset.') && !name.endsWith('.png'));
       return { template, modes: Object.fromEntries(files.map(({ name, file }) => [name, readMode(file)])) };
     } finally {
       process.umask(before);

@@ -60,14 +60,12 @@ const PRELOADS = ['sdk.cjs', 'network.cjs', 'sdk-v2.cjs', 'missing-service.cjs']
 const HEAP_SHARE = 0.9;
 
 /**
- * The Node.js features that Lambda disables, and in which runtimes. `NODE_OPTIONS` can enable them again.
+ * The Node.js features that Lambda disables, and from which version on. No later runtime is assumed to have them.
+ * `NODE_OPTIONS` can enable them again.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-nodejs.html#nodejs-experimental-features
  */
-const SWITCHED_OFF = {
-  'require-module': ['nodejs20.x', 'nodejs22.x', 'nodejs24.x'],
-  'detect-module': ['nodejs22.x', 'nodejs24.x'],
-};
+const SWITCHED_OFF = { 'require-module': 20, 'detect-module': 22 };
 
 export function createNodeProgram(
   definition: FunctionDefinition,
@@ -75,14 +73,15 @@ export function createNodeProgram(
   options: LambdaHostOptions,
 ): Program {
   const { runtime, environment, memorySizeMb } = definition;
+  const version = Number(/\d+/.exec(runtime)?.[0]);
   // Amazon's client dropped callbacks in version 4, but Lambda supports them up to nodejs22.x:
   // https://docs.aws.amazon.com/lambda/latest/dg/nodejs-handler.html
-  const hasCallbacks = Number(/\d+/.exec(runtime)?.[0]) <= 22;
+  const hasCallbacks = version <= 22;
   const { node = process.execPath, runtimeClient = hasCallbacks ? 'bootstrap' : undefined } = options;
 
   const nodeOptions = environment.NODE_OPTIONS?.split(/\s+/) ?? [];
   const switchedOff = Object.entries(SWITCHED_OFF)
-    .filter(([name, runtimes]) => runtimes.includes(runtime) && !nodeOptions.includes(`--experimental-${name}`))
+    .filter(([name, since]) => version >= since && !nodeOptions.includes(`--experimental-${name}`))
     .map(([name]) => `--no-experimental-${name}`);
   const heap = `--max-old-space-size=${Math.floor(memorySizeMb * HEAP_SHARE)}`;
   const preloads = [...PRELOADS, ...getOperatingSystem().preloads.node].flatMap((file) => ['--require', file]);

@@ -12,7 +12,7 @@ const { existsSync } = require('node:fs');
 const Module = require('node:module');
 const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
-const { describeMissing, throwMissing } = require('./sdk/missing.cjs');
+const { throwMissing } = require('./sdk/missing.cjs');
 
 const { LAMBDA_TASK_ROOT = '', _HANDLER = '', CUSTOM_RESOURCE_KIT_OPT: OPT } = process.env;
 const projectFile = join(process.env.CUSTOM_RESOURCE_KIT_PROJECT, 'index.js');
@@ -62,28 +62,12 @@ childProcess.execSync = function (command, ...others) {
   return execSync.call(this, command, ...others);
 };
 
-/** ES modules need separate hooks. Those run in a thread that is slow to start, so only `.mjs` handlers get them. */
-const HOOKS_FOR_MODULES = `
-  export async function resolve(name, context, next) {
-    try {
-      return await next(name, context);
-    } catch (error) {
-      const opt = ${JSON.stringify(OPT && pathToFileURL(OPT))};
-      if (opt && name.startsWith('/opt/')) {
-        return next(opt + name.slice('/opt'.length), context).catch(() => Promise.reject(error));
-      }
-      if (!/^@aws-sdk[/]/.test(name)) throw error;
-      const inProject = next(name, { ...context, parentURL: ${JSON.stringify(pathToFileURL(projectFile))} });
-      const inCode = () => next(name, { ...context, parentURL: ${JSON.stringify(pathToFileURL(codeFile))} });
-      return inProject.catch(inCode).catch((error) => {
-        if (error.message.startsWith('Cannot find package')) error.message = (${describeMissing})(name);
-        throw error;
-      });
-    }
-  }`;
-
 // The wrapper of a job with a database loads the author's handler.
 const handler = process.env.CUSTOM_RESOURCE_KIT_HANDLER ?? _HANDLER;
+// ES modules need separate hooks. `register` starts a thread, which is slow, so only `.mjs` handlers get them.
 if (existsSync(join(LAMBDA_TASK_ROOT, handler.replace(/\.[^.]*$/, '.mjs')))) {
-  Module.register(`data:text/javascript,${encodeURIComponent(HOOKS_FOR_MODULES)}`);
+  const hooks = join(__dirname, 'import-hooks.cjs');
+  // Node.js 26 logs a deprecation for `register`.
+  if (Number.parseInt(process.versions.node, 10) >= 26) Module.registerHooks(require(hooks));
+  else Module.register(pathToFileURL(hooks));
 }

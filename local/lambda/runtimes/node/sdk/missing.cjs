@@ -1,6 +1,5 @@
 /** The error for code that needs a package of the AWS SDK, or more of it than its stand-in has. */
 
-/** sdk.cjs copies this function's source to another thread, so it must refer to nothing else. */
 function describeMissing(name) {
   return `Cannot find module '${name}'. Lambda provides it, but it is not installed locally. Run npm install --save-dev ${name}`;
 }

@@ -10,7 +10,7 @@ async function invoke(definition: FunctionDefinition): Promise<unknown> {
   return payload;
 }
 
-describe.each(['nodejs22.x', 'nodejs24.x'])('on %s', (runtime) => {
+describe.each(['nodejs22.x', 'nodejs24.x', 'nodejs26.x', 'nodejs28.x'])('on %s', (runtime) => {
   const ES_MODULE = "export const word = 'hello';";
 
   test.each([
@@ -27,6 +27,16 @@ describe.each(['nodejs22.x', 'nodejs24.x'])('on %s', (runtime) => {
     expect(byDefault).toMatchObject({ errorMessage: expect.stringContaining(message) });
     expect(enabled).toBe('hello');
   });
+});
+
+// FUNCTION_NODE runs this with Node.js 26, which has deprecated `Module.register`.
+test('an .mjs handler starts without a deprecation, and an import names the package that is not installed', async () => {
+  const code = "export const handler = () => import('@aws-sdk/client-absent');";
+  const environment = { NODE_OPTIONS: '--throw-deprecation' };
+
+  const payload = await invoke(aFunction('', { handler: 'main.handler', environment }, { 'main.mjs': code }));
+
+  expect(payload).toMatchObject({ errorMessage: expect.stringContaining('Lambda provides it') });
 });
 
 test.each([

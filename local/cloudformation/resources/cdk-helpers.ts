@@ -76,8 +76,9 @@ const HELPERS: ReadonlyMap<string, Helper> = new Map(
     'Custom::CDKBucketDeployment': {
       ...BUCKET,
       property: 'DestinationBucketName',
+      // Its older handler needs the AWS CLI of a layer. Both handlers have this type.
       obstacle:
-        'No files are uploaded, because that needs the AWS CLI of its layer. BucketFolder uploads them locally.',
+        'No files are uploaded, because the simulator skips BucketDeployment. BucketFolder uploads them locally.',
     },
     'Custom::CloudwatchLogResourcePolicy': { ...LOG_GROUP, property: 'Create' },
     'Custom::CrossAccountZoneDelegation': { ...HOSTED_ZONE, property: 'DelegatedZoneName' },

@@ -166,6 +166,14 @@ test('a helper that an earlier command ran is deleted without an emulator', asyn
   expect(sent).toEqual([]);
 });
 
+test('a BucketDeployment is skipped for a reason that also holds without a layer', async () => {
+  const provider = withHelperStandIns('Custom::CDKBucketDeployment', aProvider({}).provider, {});
+
+  const outcome = await provider.create({ ...aRequest(true), properties: { DestinationBucketName: 'site' } });
+
+  expect(outcome).toMatchObject({ standIn: expect.stringContaining('because the simulator skips BucketDeployment.') });
+});
+
 test('a BucketDeployment whose stand-in has the ID of version 0.6.0 has the attributes that a later template reads', () => {
   const properties = { DestinationBucketName: 'site', DestinationBucketArn: 'arn:aws:s3:::site' };
   const real = aProvider({}).provider;

@@ -13,13 +13,13 @@ function anApp(Jobs: object = QUEUE, stackName = 'Shop'): string {
 }
 
 async function deployFirst(app = anApp()) {
-  const { url, stacks } = await startEmulator();
+  const { url, stacks, logStreams } = await startEmulator();
   const folder = mkdtempSync(join(tmpdir(), 'états & files-'));
   const [first, second] = [join(folder, 'first.json'), join(folder, 'second.json')];
   const run = async (command: string, state: string, assembly = app, endpoint = url) =>
     runCli([command, assembly, '--state', state, '--endpoint', endpoint]);
   await run('deploy', first);
-  return { url, stacks, first, second, run };
+  return { url, stacks, logStreams, first, second, run };
 }
 
 test("a second state file stops at the first one's resource, and its destroy leaves that", async () => {
@@ -99,6 +99,48 @@ test.each([
   const { code } = await run('destroy', second);
 
   expect([code, stacks.size]).toEqual([0, 0]);
+});
+
+describe('what a destroyed stack has retained', () => {
+  const aRetained = (Type: string) => anApp({ Type, DeletionPolicy: 'Retain' });
+
+  test.each(['AWS::Logs::LogGroup', 'AWS::IAM::Role'])('does not block a new state file: an empty %s', async (type) => {
+    const { first, second, run } = await deployFirst(aRetained(type));
+    const blocked = await run('deploy', second);
+
+    await run('destroy', first);
+
+    expect([blocked.code, (await run('deploy', second)).code]).toEqual([1, 0]);
+  });
+
+  test.each(['AWS::Logs::LogGroup', 'AWS::SQS::Queue'])(
+    'stays untouched until its file is removed, if it may hold data: %s',
+    async (type) => {
+      const { stacks, logStreams, first, second, run } = await deployFirst(aRetained(type));
+      logStreams.push({ logStreamName: 'audit' });
+      await run('destroy', first);
+      const before = stacks.get('Shop-Jobs');
+
+      // Another type would replace it.
+      const { stdout } = await run('deploy', second, aRetained('AWS::IAM::Role'));
+
+      expect(stdout).toContain(
+        `Jobs exists in the emulator, and may hold data. The state file ${first} has retained it. ` +
+          'To take it over, remove that file. To start without it, restart the emulator.',
+      );
+      expect(stacks.get('Shop-Jobs')).toBe(before);
+      rmSync(first);
+      expect(await run('deploy', second)).toMatchObject({ code: 0 });
+    },
+  );
+
+  test('does not block a new state file after a rolled-back creation either', async () => {
+    const { url, first, second, run } = await deployFirst(aRetained('AWS::Logs::LogGroup'));
+    await run('destroy', first);
+    await runCli(['deploy', aRetained('AWS::Logs::LogGroup'), '--state', first, '--endpoint', url, '--force-rollback']);
+
+    expect(await run('deploy', second)).toMatchObject({ code: 0 });
+  });
 });
 
 test('a state file gets back what it has retained', async () => {

@@ -31,6 +31,8 @@ export type Provide = (resource: Declared, stackName: string, before?: Values) =
 export interface FakeEmulator {
   readonly url: string;
   readonly stacks: Map<string, FakeStack>;
+  /** The streams of every log group. */
+  readonly logStreams: object[];
   /** The bodies of the requests to other services. */
   readonly others: string[];
 }
@@ -41,16 +43,18 @@ afterEach(() => servers.splice(0).forEach((server) => server.close().closeAllCon
 export async function startEmulator(provide: Provide = (_, name) => ({ Ref: name })): Promise<FakeEmulator> {
   const stacks = new Map<string, FakeStack>();
   const others: string[] = [];
+  const logStreams: object[] = [];
   const findQueue = (name: string) =>
     [...stacks.values()].some(({ Resources }) => Resources.Resource.Properties.QueueName === name) ? `/${name}` : '';
   const handle = (body: string): string => {
     const { Action, StackName = '', TemplateBody = '' } = Object.fromEntries(new URLSearchParams(body));
-    const { QueueName } = toRecord(tryParseJson(body));
+    const { QueueName, logGroupName, limit } = toRecord(tryParseJson(body));
     const before = stacks.get(StackName);
     if (Action === 'DescribeStacks') return before ? describe(before) : toError('The stack does not exist');
     if (Action === 'GetTemplate') return `<TemplateBody>${escapeXml(JSON.stringify(before))}</TemplateBody>`;
     if (Action === 'ListStacks') return [...stacks.keys()].map((name) => `<StackName>${name}</StackName>`).join('');
     if (QueueName !== undefined) return JSON.stringify({ QueueUrl: findQueue(String(QueueName)) });
+    if (logGroupName !== undefined && limit !== undefined) return JSON.stringify({ logStreams });
     if (Action === 'CreateStack' && before !== undefined) return toError('AlreadyExistsException');
     if (Action === 'CreateStack' || Action === 'UpdateStack') {
       const template: Template = JSON.parse(TemplateBody);
@@ -69,7 +73,7 @@ export async function startEmulator(provide: Provide = (_, name) => ({ Ref: name
   });
   servers.push(server);
   await listenOnLoopback(server);
-  return { url: `http://${formatAddress(server)}`, stacks, others };
+  return { url: `http://${formatAddress(server)}`, stacks, logStreams, others };
 }
 
 function describe({ Outputs, values }: FakeStack): string {

@@ -26,7 +26,13 @@ import {
 import { describeLostData, hasNewKeys } from './lost-data';
 import { arn, findGivenName } from '../names';
 import { ResourceRequest, ResourceUpdate, Success } from '../resource-provider';
-import { describeOtherOwner, findOtherOwner, findOwnerOfName, qualifyGivenName, recordOwner } from './state-file-owner';
+import {
+  describeOtherOwner,
+  findOwnerOfName,
+  findOwnerOfResource,
+  qualifyGivenName,
+  recordOwner,
+} from './state-file-owner';
 import { sha256 } from '../../../../src/wire/hash';
 import { Value, ValueObject } from '../../template/value';
 import { readTags } from '../tags';
@@ -67,13 +73,9 @@ export async function emulate(emulation: Emulation, emulator: Emulator): Promise
   if (!('physicalId' in request)) await checkNameIsFree(request, emulator);
 
   const owner =
-    findOtherOwner(before, emulator.stateFile) ??
+    (await findOwnerOfResource(emulator, request, before)) ??
     (takesName ? await findOwnerOfName(emulator, stack.region, declare(type, properties)) : undefined);
-  if (owner !== undefined) {
-    throw new Error(
-      `${describeOtherOwner(logicalId, owner)} To keep both, use a new state file and a second emulator.`,
-    );
-  }
+  if (owner !== undefined) throw new Error(describeOtherOwner(logicalId, owner));
 
   await rejectAdoption(request, emulator);
   if ('physicalId' in request) return put(emulation, emulator, before);

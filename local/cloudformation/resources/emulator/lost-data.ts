@@ -4,7 +4,9 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html
  */
+import { Emulator } from './emulator';
 import { Declaration, EmulatorStack } from './emulator-stack';
+import { toRecord } from '../../../shared/json';
 import { isSameValue } from '../../template/value';
 import { ResourceRequest } from '../resource-provider';
 
@@ -29,6 +31,17 @@ export async function hasNewKeys({ Type, Properties }: Declaration, stack: Emula
   // Without a state file, only the emulator has the old properties.
   const old = (await stack.readResource())?.Properties ?? Properties;
   return ['KeySchema', 'LocalSecondaryIndexes'].some((name) => !isSameValue(old[name], Properties[name]));
+}
+
+/** Judges what the emulator has for the resource. A local function writes no logs there, so a log group is often empty. */
+export async function mayHoldData(emulator: Emulator, request: ResourceRequest): Promise<boolean> {
+  const { Type = '' } = (await emulator.getStack(request).readResource()) ?? {};
+  if (Type !== 'AWS::Logs::LogGroup') return HOLDS_DATA.test(Type);
+
+  const query = { logGroupName: await emulator.find(request), limit: 1 };
+  const response = await emulator.ask('logs', request.stack.region, 'Logs_20140328.DescribeLogStreams', query);
+  const { logStreams } = toRecord(response);
+  return !Array.isArray(logStreams) || logStreams.length > 0;
 }
 
 /** @returns a note if this is the step that loses the data */

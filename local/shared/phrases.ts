@@ -13,6 +13,9 @@ const MISSING_ACTION_PATTERNS = [
 
 const USE_OWN_SERVER = "To send that service's calls to your own server, pass --env {variable}=URL.";
 
+/** Begins the error of a call that the emulator does not implement. */
+export const NOT_EMULATED = 'The emulator does not support';
+
 /** The scripts in a function's process read these from `CUSTOM_RESOURCE_KIT_PHRASES`. */
 export const PROCESS_PHRASES = {
   noEmulator: 'no emulator is configured',
@@ -22,11 +25,11 @@ export const PROCESS_PHRASES = {
   emulatorGaps: [
     {
       pattern: 'Unsupported service: ',
-      message: `The emulator does not support the service {service}. ${USE_OWN_SERVER}`,
+      message: `${NOT_EMULATED} the service {service}. ${USE_OWN_SERVER}`,
     },
     {
       pattern: MISSING_ACTION_PATTERNS.join('|'),
-      message: `The emulator does not support an action of the service {service}. ${USE_OWN_SERVER}`,
+      message: `${NOT_EMULATED} an action of the service {service}. ${USE_OWN_SERVER}`,
     },
   ],
 } as const;

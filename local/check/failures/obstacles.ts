@@ -117,7 +117,11 @@ function describePackageGap(name: string): MissingPrerequisite {
 
 export function findMissing(reason: string): MissingPrerequisite | undefined {
   if (NOT_RUNNING.test(reason)) return UNREACHABLE;
-  return NOT_FOUND.test(reason) ? MISSING : undefined;
+  return isNotFound(reason) ? MISSING : undefined;
+}
+
+export function isNotFound(reason: string): boolean {
+  return NOT_FOUND.test(reason);
 }
 
 export function isUnavailable(reason: string): boolean {

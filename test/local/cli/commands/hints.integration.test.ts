@@ -236,10 +236,18 @@ test('the forced rollback of a rename succeeds if its Delete fails only to keep 
 }, 60_000);
 
 test.each([
-  ['The service is not emulated.', true],
+  ['The emulator does not support the service ram.', true],
+  ['getaddrinfo ENOTFOUND orders.internal', true],
+  ['See the details in CloudWatch Log Stream: 2027/01/08/abc', true],
+  ['connect ECONNREFUSED 127.0.0.1:2397', false],
+  ['fetch failed', false],
+  ['"bob" already exists, and has another owner\'s mark.', false],
+  ['password authentication failed for user "postgres"', false],
+  ['database "shop" does not exist', false],
+  ["Cannot read properties of undefined (reading 'id')", false],
   ["Runtime.UserCodeSyntaxError: SyntaxError: Unexpected token 'export'", false],
   ['require() of ES Module /var/task/word.mjs not supported.', false],
-])('a stand-in is not offered for code that cannot load in Lambda either: %s', async (Reason, isOffered) => {
+])('a stand-in is offered only for a failure that may be local: %s', async (Reason, isOffered) => {
   const { stdout } = await runCli(['deploy', anApp({ Do: 'fail', Reason })]);
 
   expect(stdout.includes('--stand-in Thing')).toBe(isOffered);

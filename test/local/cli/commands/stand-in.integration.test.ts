@@ -230,7 +230,7 @@ test('a DeployTask and an AwsCall in a nested stack can be stand-ins, with their
   const app = anApp({ outdir: temporaryFolder() });
   const stack = new Stack(app, 'Demo');
   const nested = new NestedStack(stack, 'Data');
-  const code = lambda.Code.fromInline("exports.handler = async () => { throw new Error('no database'); };");
+  const code = lambda.Code.fromInline("exports.handler = async () => { throw new Error('ENOTFOUND db.vpc'); };");
   const fn = new lambda.Function(nested, 'Fn', { code, handler: 'index.handler', runtime: lambda.Runtime.NODEJS_22_X });
   const job = Job.lambdaFunction(fn);
   const task = new DeployTask(nested, 'Task', { job, onDestroy: job, outputs: { rows: OutputType.NUMBER } });

@@ -14,6 +14,7 @@ _UNCHANGED = "Nothing was changed."
 _STORE_SAFELY = (
     "Store owner or short_owner where no property or stack tag overwrites it, and the service keeps it as it is."
 )
+_RETAIN_ADOPTED = "Then deploy this resource with RemovalPolicy.RETAIN, or a rollback deletes the thing."
 _IF_UNUSED = "If it is new and unused after the rollback, delete it yourself."
 
 
@@ -32,14 +33,15 @@ class Obstacle:
 def describe_taken_name(obstacle: Obstacle) -> str:
     """The thing is in the way of a Create or a replacement."""
     problem = f'"{obstacle.name}" already exists, and {_describe_mark(obstacle.kind)}. {_UNCHANGED}'
-    if obstacle.kind == "none":
-        return f"{problem} Choose another name."
+    set_mark = f"set its mark to {obstacle.mark}. {_RETAIN_ADOPTED}"
     if obstacle.kind == "another owner":
-        return f"{problem} Choose another name. If you have renamed the construct, keep its logical ID."
+        # The old resource's handler may delete the thing without testing its mark.
+        move = f"To move it here, deploy its old resource with RemovalPolicy.RETAIN, and {set_mark}"
+        return f"{problem} Choose another name. If you have renamed the construct, keep its logical ID. {move}"
 
-    if obstacle.changed:
+    if obstacle.kind != "none" and obstacle.changed:
         return f"{problem} {_describe_rename_fix(obstacle)}"
-    return f"{problem} Choose another name. To adopt it instead, set its mark to {obstacle.mark}."
+    return f"{problem} Choose another name. To adopt it instead, {set_mark}"
 
 
 def describe_taken_name_without_mark(name: str, *, is_renamed: bool) -> str:

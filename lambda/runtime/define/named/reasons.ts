@@ -23,18 +23,21 @@ export interface Obstacle {
 const UNCHANGED = 'Nothing was changed.';
 const STORE_SAFELY =
   'Store owner or shortOwner where no property or stack tag overwrites it, and the service keeps it as it is.';
+const RETAIN_ADOPTED = 'Then deploy this resource with RemovalPolicy.RETAIN, or a rollback deletes the thing.';
 const IF_UNUSED = 'If it is new and unused after the rollback, delete it yourself';
 
 /** The thing is in the way of a Create or a replacement. */
 export function describeTakenName({ name, kind, mark, changed }: Obstacle): string {
   const problem = `"${name}" already exists, and ${describeMark(kind)}. ${UNCHANGED}`;
-  if (kind === 'none') return `${problem} Choose another name.`;
   if (kind === 'another owner') {
-    return `${problem} Choose another name. If you have renamed the construct, keep its logical ID.`;
+    // The old resource's handler may delete the thing without testing its mark.
+    const move = `To move it here, deploy its old resource with RemovalPolicy.RETAIN, and set its mark to ${mark}.`;
+    const rename = 'If you have renamed the construct, keep its logical ID.';
+    return `${problem} Choose another name. ${rename} ${move} ${RETAIN_ADOPTED}`;
   }
 
-  if (changed.length > 0) return `${problem} ${describeRenameFix(changed, mark)}`;
-  return `${problem} Choose another name. To adopt it instead, set its mark to ${mark}.`;
+  if (kind !== 'none' && changed.length > 0) return `${problem} ${describeRenameFix(changed, mark)}`;
+  return `${problem} Choose another name. To adopt it instead, set its mark to ${mark}. ${RETAIN_ADOPTED}`;
 }
 
 /** The same for a handler without marks, which cannot tell whose the thing is. */

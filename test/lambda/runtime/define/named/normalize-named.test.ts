@@ -24,6 +24,34 @@ describe('a name that is taken', () => {
     expect(things.get('a')).toEqual({ mark });
   });
 
+  test("by another stack is moved with the mark in the reason, and that stack's Delete spares it", async () => {
+    const { things, declare } = aService();
+    const old = declare({}, { stackName: 'Old' });
+    await old.create({ name: 'a', size: 1 });
+
+    const { reason } = await declare().create({ name: 'a' });
+    const thing = { mark: readSuggestedMark(reason) };
+    things.set('a', thing);
+    succeeded(await declare({}, { retain: true }).create({ name: 'a', size: 2 }));
+    succeeded(await old.delete());
+
+    expect(reason).toContain('To move it here, deploy its old resource with RemovalPolicy.RETAIN, and set its mark');
+    expect(things.get('a')).toBe(thing);
+    expect(thing).toMatchObject({ size: 2 });
+  });
+
+  test('shows the mark even if the name is long and masked', async () => {
+    const name = 'ä'.repeat(450);
+    const { things, methods, declare } = aService();
+    things.set(name, { mark: 'theirs' });
+    const find: Methods['find'] = (request) => methods.find({ ...request, properties: request.mask({ name }) });
+
+    const reasons = [await declare().create({ name }), await declare({ find }).create({ name })];
+
+    const mark = expect.stringMatching(/^[0-9a-f]{32}$/);
+    expect(reasons.map(({ reason }) => readSuggestedMark(reason))).toEqual([mark, mark]);
+  });
+
   test('by the current thing fails a rename, and names the property', async () => {
     const { listNames, declare } = aService();
     const resource = declare();

@@ -23,3 +23,9 @@ export interface Logger {
   warn(message: string, fields?: Readonly<Record<string, unknown>>): void;
   error(message: string, fields?: Readonly<Record<string, unknown>>): void;
 }
+
+/** Carries a contract's types from its handler to `LocalResource`. */
+export interface ContractTypes<Input, O> {
+  /** It never has a value. */
+  readonly '~types'?: { readonly input: Input; readonly outputs: O };
+}

@@ -1,5 +1,5 @@
 /** `defineNamedHandler` creates the Lambda handler function for a thing whose name the stack chooses. */
-import type { ContractHandler, NameOf } from '../../types/handlers';
+import type { ContractHandler, NameOf, Unnamed } from '../../types/handlers';
 import { publishDefinition, splitArguments, type Fixed } from '../define-handler';
 import { rejectDefinition } from '../definition-problems';
 import type { NamedMethods } from './calls';
@@ -34,7 +34,7 @@ export function defineNamedHandler<
 >(
   contract: Contract<Input, P, O, ReplaceOn>,
   handlers: NamedHandlers<Fixed<P>, OutputsOf<Fixed<O>>, NameOf<Fixed<Input>>, Fixed<ReplaceOn>, Thing, State, HasMark>,
-): ContractHandler;
+): ContractHandler<Unnamed<Input>, O>;
 /**
  * The same without a contract. `replaceOn` lists the properties that name the thing.
  *

@@ -60,16 +60,18 @@ test("a relayed function in its provider's stack can be renamed, because the fro
   });
 });
 
-describe.each<[string, Layout]>([
-  ['a relayed function in another stack', (shared, users) => [shared, users]],
-  [
-    "a provider in another stack's nested stack",
-    (shared) => {
-      const nested = new NestedStack(shared, 'Nested');
-      return [nested, nested];
-    },
-  ],
-])('%s', (_, layout) => {
+test('a provider in a nested stack cannot be renamed while another stack has a resource', async () => {
+  const layout: Layout = (shared) => {
+    const nested = new NestedStack(shared, 'Nested');
+    return [nested, nested];
+  };
+
+  expect(await renameAndDelete(layout)).toMatchObject(PROTECTED);
+});
+
+describe('a relayed function in another stack', () => {
+  const layout: Layout = (shared, users) => [shared, users];
+
   test("can be renamed, after which the resource's stack cannot be deleted", async () => {
     expect(await renameAndDelete(layout)).toMatchObject({
       renamed: { failed: false },

@@ -156,5 +156,5 @@ def _describe_rename_fix(obstacle: Obstacle) -> str:
     changed = " and ".join(obstacle.changed)
     return (
         f"The service may take both names for one. Restore {changed}, or choose a name that is free. "
-        f"Only if it is a separate thing, such as a restored copy, set its mark to {obstacle.mark}."
+        f"Only if it is a separate thing, such as a restored copy, set its mark to {obstacle.mark}. {_RETAIN_ADOPTED}"
     )

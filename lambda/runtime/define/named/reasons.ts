@@ -141,6 +141,6 @@ function describeMark(kind: MarkKind): string {
 function describeRenameFix(changed: readonly string[], mark: string): string {
   return (
     `The service may take both names for one. Restore ${changed.join(' and ')}, or choose a name that is free. ` +
-    `Only if it is a separate thing, such as a restored copy, set its mark to ${mark}.`
+    `Only if it is a separate thing, such as a restored copy, set its mark to ${mark}. ${RETAIN_ADOPTED}`
   );
 }

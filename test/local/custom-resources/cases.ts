@@ -190,7 +190,7 @@ def handler(event, context):
         destinationBucket: new Bucket(stack, 'Target'),
       });
     },
-    standIn: 'it runs the AWS CLI from a layer, and only the modules of layers are loaded',
+    standIn: 'the simulator skips both of its handlers',
   },
 ];
 

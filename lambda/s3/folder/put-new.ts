@@ -117,8 +117,8 @@ async function sendCopy(s3Context: ObjectContext, object: NewObject, template: T
 
   const outcome = s3.config.requestHandler.handle(signed, { abortSignal: signal });
   const { statusCode, headers: received, body } = toRecord((await outcome.catch(() => undefined))?.response);
-  // S3 can report an error with the status 200, but then has no ETag.
-  if (statusCode === 200 && toRecord(received).etag !== undefined && body instanceof Readable) {
+  // S3 can report an error in the body of a response with the status 200.
+  if (statusCode === 200 && toRecord(received)['content-length'] === '0' && body instanceof Readable) {
     body.resume();
     return;
   }

@@ -15,7 +15,7 @@ interface Reply {
   readonly text?: string;
 }
 
-const accept = (): Reply => ({ statusCode: 200, headers: { etag: '"etag"' } });
+const accept = (): Reply => ({ statusCode: 200, headers: { etag: '"etag"', 'content-length': '0' } });
 
 /** A client without a network. */
 class Bucket {
@@ -118,6 +118,7 @@ test.each<[string, () => Reply]>([
   ['a denial', anError(403, 'AccessDenied')],
   ['throttling', anError(503, 'SlowDown')],
   ['an error with the status 200', anError(200, 'InternalError')],
+  ['such an error with an ETag', () => ({ ...anError(200, 'InternalError')(), headers: { etag: '"etag"' } })],
   ['a broken connection', breakConnection],
 ])("a copy that meets %s is sent once, and fails with the SDK's error", async (_, reply) => {
   const [used, fresh] = [new Bucket(), new Bucket()];

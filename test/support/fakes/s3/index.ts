@@ -144,7 +144,7 @@ export class FakeS3 {
         if (request.headers['x-amz-copy-source'] !== undefined) return this.copy(request, response, name);
         if (upload === undefined) this.store(name, toObject([body], pickHeaders(request)));
         else upload.parts.set(Number(parameters.get('partNumber')), body);
-        return void response.writeHead(200, { etag: body.etag }).end();
+        return void response.writeHead(200, { etag: body.etag, 'content-length': 0 }).end();
       case 'POST':
         return sendXml(response, upload === undefined ? this.startUpload(request) : this.completeUpload(name, upload));
       case 'DELETE':

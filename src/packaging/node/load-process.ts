@@ -33,8 +33,8 @@ export function loadInProcess(request: LoadRequest): Load {
   const responses = Atomics.load(signal, 0);
   port.postMessage(request);
 
-  // The relay enforces the limit itself, and always responds.
-  Atomics.wait(signal, 0, responses, 4 * MAX_LOAD_MS);
+  // The relay enforces the limit itself. The notification for the previous response may only arrive now.
+  while (Atomics.wait(signal, 0, responses, 4 * MAX_LOAD_MS) === 'ok');
   const line: unknown = receiveMessageOnPort(port)?.message;
   if (typeof line === 'string') return line === '' ? UNFINISHED : JSON.parse(line);
 
@@ -51,7 +51,9 @@ function startRelay(): Relay {
 
   // The app's own options would make the thread load `ts-node`. Without them, it cannot read Yarn's archives itself.
   const code = fs.readFileSync(path.join(PROGRAMS, 'load-relay.js'), 'utf8');
-  new Worker(code, { eval: true, env: {}, execArgv: [], workerData, transferList: [port2] }).unref();
+  const worker = new Worker(code, { eval: true, env: {}, execArgv: [], workerData, transferList: [port2] });
+  // The load that gets no response reports the failure.
+  worker.on('error', () => {}).unref();
 
   // Both end as soon as the app's synchronous code has run.
   void Promise.resolve().then(() => {

@@ -30,7 +30,7 @@ function start(): Loader {
   const child = spawn(process.execPath, [program], { env, stdio: ['ignore', 'pipe', 'ignore', 'ipc'] });
   // A process that has failed prints no line.
   child.on('error', () => {});
-  if (child.stdout === null) throw new Error('The process has no output.');
+  if (!child.stdout) throw new Error('Cannot start a process, probably because too many files are open.');
   return { child, lines: createInterface(child.stdout)[Symbol.asyncIterator]() };
 }
 
@@ -53,7 +53,7 @@ async function load(request: object): Promise<string> {
   const found = await readLine(current, maxLoadMs);
   const isReady = found !== undefined && (await readLine(current, MAX_PENDING_MS)) === '';
   if (!isReady) stop();
-  return found ?? '';
+  return decodeURIComponent(found ?? '');
 }
 
 function respond(response: unknown): void {

@@ -14,9 +14,10 @@
  *
  * The first load (rehearsal.ts) runs both files, so it finds what it would find in one.
  */
+import { randomUUID } from 'crypto';
 import * as fs from 'fs';
-import * as os from 'os';
 import * as path from 'path';
+import { Stage } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { findTsconfig } from 'get-tsconfig';
 import { build, BuildTarget, EntrySource } from './build';
@@ -78,17 +79,22 @@ function hasOptions(source: EntrySource): boolean {
   return Object.entries(source).some(isSet) || Boolean(readCompilerOption(source.entry, undefined, 'customConditions'));
 }
 
-/** Returns undefined if the build fails. A stand-in may be the cause, as for an import of a file in its package. */
+/**
+ * Returns undefined if the build fails, or warns of a file with settings. A stand-in may be the cause, as for an import
+ * of a file in its package.
+ */
 function tryWithStandIns(
   scope: IConstruct,
   source: EntrySource,
   target: BuildTarget,
   root: string,
 ): BuildResult | undefined {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'handler-'));
+  // esbuild reads the settings of every folder above a file, so a machine's temporary folder could change the result.
+  const folder = path.resolve(Stage.of(scope)?.outdir ?? '', `stand-ins-${randomUUID()}`);
   try {
     const standIns = writeStandIns(path.join(folder, STAND_INS), path.join(root, 'node_modules', SCOPE));
-    return build(scope, source, target, (all) => ({ ...all, alias: { ...standIns, ...toMembers(all.alias) } }));
+    const own = build(scope, source, target, (all) => ({ ...all, alias: { ...standIns, ...toMembers(all.alias) } }));
+    return own.warnings.some(({ location }) => location?.file.endsWith('.json')) ? undefined : own;
   } catch {
     return undefined;
   } finally {
@@ -115,8 +121,10 @@ function writeStandIns(folder: string, installed: string): Record<string, string
 }
 
 function getsPackageOfRoot(importer: string, name: string, root: string): boolean {
-  const paths = toMembers(readCompilerOption(importer, findTsconfig(path.dirname(importer)), 'paths'));
-  const isRemapped = Object.keys(paths).some((pattern) => name.startsWith(pattern.replace(/\*.*/, '')));
+  const patterns = ['tsconfig.json', 'jsconfig.json']
+    .flatMap((config) => findTsconfig(path.dirname(importer), config) ?? [])
+    .flatMap((config) => Object.keys(toMembers(readCompilerOption(importer, config, 'paths'))));
+  const isRemapped = patterns.some((pattern) => name.startsWith(pattern.replace(/\*.*/, '')));
   return !isRemapped && tryResolve(importer, name) === tryResolve(path.join(root, 'package.json'), name);
 }
 

@@ -40,3 +40,15 @@ test.each([
 
   expect(next).toEqual({ problem: '', warnings: [], handlers: [], readsVariables: false });
 });
+
+test('a finding may contain any character', () => {
+  expect(load('throw new Error("a\\u2028b\\n100%\\ud800")').failure).toBe('a\u2028b\n100%\ud800');
+});
+
+test('the second load waits for WebAssembly, which Node.js compiles in the background', () => {
+  const bundle = `await WebAssembly.instantiate(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0])); ${EXPORT}`;
+
+  const found = loadInProcess({ bundle, kind: 'second', variables: 'set', exportName: 'handler', use: 'provider' });
+
+  expect(found).toEqual({ problem: '', warnings: [], handlers: [], readsVariables: false });
+});

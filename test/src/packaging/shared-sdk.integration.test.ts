@@ -1,7 +1,7 @@
 /** Handlers share one build of the AWS SDK only if that changes nothing. `minify: true` always gives one bundle. */
 import * as fs from 'node:fs';
 import * as path from 'node:path';
-import { Stack } from 'aws-cdk-lib';
+import { App, Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import { aPackage, bundle, findStaged, invoke, listNotes, listWarnings } from './support';
 import {
@@ -111,6 +111,14 @@ describe('the shared file', () => {
     expect(readSdk(withUnusedClient(withEffects))).toContain('unused client');
   });
 
+  test('leaves no other file in the cloud assembly', () => {
+    const provider = bundle(aSource(A + returning('a')));
+
+    const names = fs.readdirSync(path.dirname(findStaged(provider)));
+
+    expect(names.filter((name) => !name.startsWith('asset.'))).toEqual([]);
+  });
+
   test('leaves a string that looks like an import as it is', () => {
     const provider = bundle(aSource(A + returning(`[a, 'require("@aws-sdk/client-a")']`)));
 
@@ -122,7 +130,9 @@ describe('a handler gets one bundle', () => {
   const withHelper = (code: string): Record<string, string> => aPackage('helper', {}, { 'index.js': code });
   const HELPER = "import { value } from 'helper';";
 
-  test.each<[string, string, Record<string, string>, unknown]>([
+  type Row = [name: string, handler: string, files: Record<string, string>, result: unknown];
+
+  test.each<Row>([
     ['for top-level await', `${A} await 0;${returning('a')}`, {}, 'a 1'],
     ['for a dynamic import', returning("(await import('@aws-sdk/client-a')).a"), {}, 'a 1'],
     ['without an import of this library', `${A} export const handler = async () => a;`, {}, 'a 1'],
@@ -159,15 +169,17 @@ describe('a handler gets one bundle', () => {
       withHelper("try { exports.value = require('@aws-sdk/client-a/package.json').version; } catch {}"),
       '1.0.0',
     ],
-    [
-      'if tsconfig.json replaces a client',
-      A + returning('a'),
-      {
-        'tsconfig.json': JSON.stringify({ compilerOptions: { paths: { '@aws-sdk/client-a': ['./fake.ts'] } } }),
-        'fake.ts': "export const a = 'replaced';",
-      },
-      'replaced',
-    ],
+    ...['tsconfig.json', 'jsconfig.json'].map(
+      (config): Row => [
+        `if ${config} replaces a client`,
+        A + returning('a'),
+        {
+          [config]: JSON.stringify({ compilerOptions: { paths: { '@aws-sdk/client-a': ['./fake.ts'] } } }),
+          'fake.ts': "export const a = 'replaced';",
+        },
+        'replaced',
+      ],
+    ),
     ['if a client is an ES module', A + returning('a'), aClient('@aws-sdk/client-a', "export const a = 'es';"), 'es'],
   ])('%s', (_name, handler, files, result) => {
     const folder = aSource(handler, files);
@@ -176,6 +188,14 @@ describe('a handler gets one bundle', () => {
 
     expect(invoke(provider)).toEqual(result);
     expect(provider.handlerHash).toBe(bundle(folder, WHOLE).handlerHash);
+  });
+
+  test('without a warning about the settings above the cloud assembly', () => {
+    const outdir = path.join(aFolder({ 'tsconfig.json': '{ "extends": "./missing.json" }' }), 'cdk.out');
+
+    const provider = bundle(aSource(A + returning('a')), {}, {}, new Stack(new App({ outdir })));
+
+    expect(listWarnings(provider).filter((warning) => warning.includes('esbuild'))).toEqual([]);
   });
 
   test('if it is a job', () => {

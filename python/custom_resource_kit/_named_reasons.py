@@ -44,15 +44,17 @@ def describe_taken_name(obstacle: Obstacle) -> str:
     return f"{problem} Choose another name. To adopt it instead, {set_mark}"
 
 
-def describe_taken_name_without_mark(name: str, *, is_renamed: bool) -> str:
+def describe_taken_name_without_mark(name: str, changed: list[str]) -> str:
     """The same for a handler without marks, which cannot tell whose the thing is."""
-    hint = (
-        "The service may take the old and the new name for one."
-        if is_renamed
-        else "If you have renamed the construct, keep its logical ID."
+    # For a new host name of the same server, another name would replace the live thing.
+    fix = (
+        "The service may take the old and the new name for one, as with two host names of one server. "
+        f"If so, restore {' and '.join(changed)}. Otherwise, choose another name."
+        if changed
+        else "Choose another name. If you have renamed the construct, keep its logical ID."
     )
     return (
-        f'"{name}" already exists. {_UNCHANGED} Choose another name. {hint} '
+        f'"{name}" already exists. {_UNCHANGED} {fix} '
         "Delete the thing only if a failed deployment has created it, and nothing uses it."
     )
 

@@ -231,7 +231,7 @@ const UNMARKED: readonly Scenario[] = [
     foldsNames: true,
     steps: [{}, { name: 'Bob', size: '2' }],
     ...BOB_STAYS,
-    reports: /The service may take the old and the new name for one/,
+    reports: /The service may take the old and the new name for one, .* If so, restore name\. Otherwise/,
   },
   ...[false, true].map(
     (polls): Scenario => ({

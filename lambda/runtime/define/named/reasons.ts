@@ -41,11 +41,14 @@ export function describeTakenName({ name, kind, mark, changed }: Obstacle): stri
 }
 
 /** The same for a handler without marks, which cannot tell whose the thing is. */
-export function describeTakenNameWithoutMark(name: string, isRenamed: boolean): string {
-  const hint = isRenamed
-    ? 'The service may take the old and the new name for one.'
-    : 'If you have renamed the construct, keep its logical ID.';
-  return `"${name}" already exists. ${UNCHANGED} Choose another name. ${hint} ${MAY_BE_LEFT_OVER}`;
+export function describeTakenNameWithoutMark(name: string, changed: readonly string[]): string {
+  // For a new host name of the same server, another name would replace the live thing.
+  const fix =
+    changed.length > 0
+      ? 'The service may take the old and the new name for one, as with two host names of one server. ' +
+        `If so, restore ${changed.join(' and ')}. Otherwise, choose another name.`
+      : 'Choose another name. If you have renamed the construct, keep its logical ID.';
+  return `"${name}" already exists. ${UNCHANGED} ${fix} ${MAY_BE_LEFT_OVER}`;
 }
 
 /** The physical ID of a handler without marks does not show that the properties name its thing. */

@@ -31,7 +31,7 @@ test("a second state file stops at the first one's resource, and its destroy lea
   expect([code, [...stacks.keys()]]).toEqual([1, ['Shop-Jobs']]);
   expect(stdout).toContain(
     `Jobs exists in the emulator, and belongs to the state file ${first}. Pass that file to --state. If you no ` +
-      'longer need it, destroy its stacks and remove it. To keep both, use a new state file and a second emulator.',
+      'longer need it, destroy its stacks and remove it. To keep both, use a new state file, a second emulator and other test servers.',
   );
 });
 

@@ -72,7 +72,7 @@ export function describeOtherOwner(logicalId: string, owner: string): string {
 
   return (
     `${logicalId} exists in the emulator, and belongs to the state file ${owner}. Pass that file to --state. ` +
-    'If you no longer need it, destroy its stacks and remove it. To keep both, use a new state file and a second emulator.'
+    'If you no longer need it, destroy its stacks and remove it. To keep both, use a new state file, a second emulator and other test servers.'
   );
 }
 

@@ -24,13 +24,16 @@ import { build, BuildTarget, EntrySource } from './build';
 import { BuildResult, findEsbuild, Metafile, tryResolve } from './esbuild';
 import { SDK_FILE } from './findings';
 import { Import, listAllImports, listLibraryImports } from './own-code';
-import { readJson } from './packages';
+import { locatePackage, readJson } from './packages';
 import { readCompilerOption } from './tsconfig';
 import { toMembers } from '../../contract/values';
 import { findAncestorWith } from '../shared/asset-files';
 import { createAppCache } from '../shared/once-per-app';
 
 const SCOPE = '@aws-sdk/';
+
+/** The scopes of the packages that every client needs. Powertools imports one of them, too. */
+const SDK_DEPENDENCY = /^@(?:aws|aws-sdk|smithy)\//;
 
 /** The package of the stand-ins. Like the SDK's own, they declare whether esbuild may drop an unused import. */
 const STAND_INS = path.join('node_modules', 'aws-sdk-stand-ins');
@@ -64,6 +67,9 @@ export function buildWithSharedSdk(scope: IConstruct, source: EntrySource, targe
   if (listLibraryImports(own.metafile).length === 0 || !imports.every(isShareable)) return buildWhole();
 
   const modules = listModules(own.metafile, folder);
+  // This only saves a build of the SDK, whose modules are compared below.
+  if ([...modules].some((file) => SDK_DEPENDENCY.test(locatePackage(file)?.name ?? ''))) return buildWhole();
+
   const used = imports.filter((one) => modules.has(path.resolve(folder, one.path)));
   const names = [...new Set(used.flatMap(({ original }) => original ?? []))].sort();
   const key = [root, names, target.version, findEsbuild(scope, source.entry).location];

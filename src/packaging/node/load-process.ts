@@ -28,7 +28,7 @@ interface Relay {
 
 let running: Relay | undefined;
 
-export function loadInProcess(request: LoadRequest): Load {
+export function loadInChildProcess(request: LoadRequest): Load {
   const { port, signal } = (running ??= startRelay());
   const responses = Atomics.load(signal, 0);
   port.postMessage(request);

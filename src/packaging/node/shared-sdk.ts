@@ -1,13 +1,13 @@
 /**
  * Builds the AWS SDK once for all handlers of an app that import the same packages of it, because parsing it is most of
- * a build. The handler is built with a stand-in for each package, which reads the package from `SDK_FILE`.
+ * a build. The handler is built with a shim for each package, which reads the package from `SDK_FILE`.
  *
  * The two files must behave as one bundle does, so any other handler gets one bundle:
  *
  * | sharing needs                                            | otherwise                                              |
  * |----------------------------------------------------------|--------------------------------------------------------|
  * | a provider, and no bundling option                       | a job's version changes, or the SDK lacks the option   |
- * | CommonJS                                                 | the stand-ins cannot load the file                     |
+ * | CommonJS                                                 | the shims cannot load the file                         |
  * | an import of this library                                | an upgrade changes a `handlerHash` that it would keep  |
  * | static imports, of the packages that the entry would get | a package loses its version, or an optional one fails  |
  * | no module that is in both files                          | `instanceof` is false, and the asset grows             |
@@ -35,8 +35,8 @@ const SCOPE = '@aws-sdk/';
 /** The scopes of the packages that every client needs. Powertools imports one of them, too. */
 const SDK_DEPENDENCY = /^@(?:aws|aws-sdk|smithy)\//;
 
-/** The package of the stand-ins. Like the SDK's own, they declare whether esbuild may drop an unused import. */
-const STAND_INS = path.join('node_modules', 'aws-sdk-stand-ins');
+/** The package of the shims. Like the SDK's own, they declare whether esbuild may drop an unused import. */
+const SHIMS = path.join('node_modules', 'aws-sdk-shims');
 
 interface SharedSdk {
   readonly contents: Uint8Array;
@@ -52,7 +52,7 @@ export function buildWithSharedSdk(scope: IConstruct, source: EntrySource, targe
   const buildWhole = (isEsModule = target.isEsModule): BuildResult => build(scope, source, { ...target, isEsModule });
   if (root === undefined || target.isJob || hasOptions(source)) return buildWhole();
 
-  const own = tryWithStandIns(scope, source, target, root);
+  const own = tryWithShims(scope, source, target, root);
   if (own === undefined) return buildWhole();
 
   const imports = listAllImports(own.metafile).filter((one) => (one.original ?? one.path).includes(SCOPE));
@@ -62,7 +62,7 @@ export function buildWithSharedSdk(scope: IConstruct, source: EntrySource, targe
 
   const isShareable = ({ file, kind, original = '', path: found }: Import): boolean =>
     kind === 'import-statement' &&
-    found.includes(path.basename(STAND_INS)) &&
+    found.includes(path.basename(SHIMS)) &&
     getsPackageOfRoot(path.resolve(folder, file), original, root);
   if (listLibraryImports(own.metafile).length === 0 || !imports.every(isShareable)) return buildWhole();
 
@@ -86,20 +86,20 @@ function hasOptions(source: EntrySource): boolean {
 }
 
 /**
- * Returns undefined if the build fails, or warns of a file with settings. A stand-in may be the cause, as for an import
+ * Returns undefined if the build fails, or warns of a file with settings. A shim may be the cause, as for an import
  * of a file in its package.
  */
-function tryWithStandIns(
+function tryWithShims(
   scope: IConstruct,
   source: EntrySource,
   target: BuildTarget,
   root: string,
 ): BuildResult | undefined {
   // esbuild reads the settings of every folder above a file, so a machine's temporary folder could change the result.
-  const folder = path.resolve(Stage.of(scope)?.outdir ?? '', `stand-ins-${randomUUID()}`);
+  const folder = path.resolve(Stage.of(scope)?.outdir ?? '', `shims-${randomUUID()}`);
   try {
-    const standIns = writeStandIns(path.join(folder, STAND_INS), path.join(root, 'node_modules', SCOPE));
-    const own = build(scope, source, target, (all) => ({ ...all, alias: { ...standIns, ...toMembers(all.alias) } }));
+    const shims = writeShims(path.join(folder, SHIMS), path.join(root, 'node_modules', SCOPE));
+    const own = build(scope, source, target, (all) => ({ ...all, alias: { ...shims, ...toMembers(all.alias) } }));
     return own.warnings.some(({ location }) => location?.file.endsWith('.json')) ? undefined : own;
   } catch {
     return undefined;
@@ -109,7 +109,7 @@ function tryWithStandIns(
 }
 
 /** Returns the file for each package. One with `exports` gets none, because `import` and `require` may differ there. */
-function writeStandIns(folder: string, installed: string): Record<string, string> {
+function writeShims(folder: string, installed: string): Record<string, string> {
   const packages = fs
     .readdirSync(installed)
     .map((name) => ({ name, manifest: readJson(path.join(installed, name, 'package.json')) }))

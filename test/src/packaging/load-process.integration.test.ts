@@ -1,9 +1,9 @@
 /** One process serves consecutive loads, and no bundle affects the next one's. */
 import type { Load } from '../../../src/packaging/node/findings';
-import { loadInProcess } from '../../../src/packaging/node/load-process';
+import { loadInChildProcess } from '../../../src/packaging/node/load-process';
 
 const load = (bundle: string): Load =>
-  loadInProcess({ bundle, kind: 'first', variables: 'set', exportName: 'handler', use: 'provider' });
+  loadInChildProcess({ bundle, kind: 'first', variables: 'set', exportName: 'handler', use: 'provider' });
 
 const EXPORT = 'exports.handler = () => {};';
 
@@ -48,7 +48,13 @@ test('a finding may contain any character', () => {
 test('the second load waits for WebAssembly, which Node.js compiles in the background', () => {
   const bundle = `await WebAssembly.instantiate(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0])); ${EXPORT}`;
 
-  const found = loadInProcess({ bundle, kind: 'second', variables: 'set', exportName: 'handler', use: 'provider' });
+  const found = loadInChildProcess({
+    bundle,
+    kind: 'second',
+    variables: 'set',
+    exportName: 'handler',
+    use: 'provider',
+  });
 
   expect(found).toEqual({ problem: '', warnings: [], handlers: [], readsVariables: false });
 });

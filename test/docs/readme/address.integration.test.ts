@@ -94,6 +94,17 @@ describe("the tutorial's user", () => {
     expect([await first.users(), await second.users()]).toEqual([['bob 5'], ['bob 99']]);
   });
 
+  test('can be deleted once its privileges are revoked', async () => {
+    const stack = await aDeployedStack();
+    await query(first, 'GRANT CREATE ON SCHEMA public TO bob');
+    expect(await stack.cloud.destroy()).toMatchObject({ status: 'DELETE_FAILED' });
+
+    await query(first, 'REVOKE CREATE ON SCHEMA public FROM bob');
+
+    expect(await stack.cloud.destroy()).toMatchObject({ status: 'DELETE_COMPLETE' });
+    expect(await first.users()).toEqual([]);
+  });
+
   test('cannot get a new host name if that is in replaceOn', async () => {
     const stack = await aDeployedStack(edit(CONTRACT, "['name']", "['host', 'name']"));
 

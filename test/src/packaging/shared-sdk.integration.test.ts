@@ -143,6 +143,15 @@ describe('a handler gets one bundle', () => {
       true,
     ],
     [
+      'if they have any other package in common',
+      `${A} import { Base } from 'base';${returning('new A() instanceof Base')}`,
+      {
+        ...aClient('base', 'exports.Base = class {};'),
+        ...aClient('@aws-sdk/client-a', "exports.A = class extends require('base').Base {};"),
+      },
+      true,
+    ],
+    [
       'if a package has its own version of a client',
       A + HELPER + returning('[a, value]'),
       {

@@ -77,7 +77,7 @@ describe('a name that is taken', () => {
 });
 
 describe('a restored copy, which has the mark of the original', () => {
-  async function aRestoredResource() {
+  async function aRestoredResource(retain = false) {
     const things = new Map<string, Thing>();
     const toKey = ({ table, name }: Properties): string => `${table}/${name}`;
     const methods: Methods = {
@@ -86,8 +86,9 @@ describe('a restored copy, which has the mark of the original', () => {
       delete: ({ properties }) => things.delete(toKey(properties)),
     };
     let replaceOn = ['table', 'name'];
-    const resource = new LocalResource(async (event: unknown, context: unknown) =>
-      defineNamedHandler({ ...methods, replaceOn })(event, context),
+    const resource = new LocalResource(
+      async (event: unknown, context: unknown) => defineNamedHandler({ ...methods, replaceOn })(event, context),
+      { retain },
     );
     await resource.create({ table: 'old', name: 'a' });
 
@@ -103,6 +104,17 @@ describe('a restored copy, which has the mark of the original', () => {
     await resource.update({ table: 'new', name: 'a' });
 
     expect([...things]).toEqual([['new/a', copy]]);
+  });
+
+  test('is adopted beside the original with the RETAIN that the reason advises', async () => {
+    const { things, copy, resource } = await aRestoredResource(true);
+
+    const { reason } = await resource.update({ table: 'new', name: 'a' });
+    copy.mark = readSuggestedMark(reason);
+    succeeded(await resource.update({ table: 'new', name: 'a' }));
+
+    expect(reason).toContain('Then deploy this resource with RemovalPolicy.RETAIN');
+    expect([...things.keys()]).toEqual(['old/a', 'new/a']);
   });
 
   test('takes its place while the table is not in replaceOn, and can be updated and deleted afterwards', async () => {

@@ -6,12 +6,15 @@ import { CreateStackCommand } from '@aws-sdk/client-cloudformation';
 import { DynamoDBClient, GetItemCommand, PutItemCommand } from '@aws-sdk/client-dynamodb';
 import { cloudFormation, settled } from './support/emulator';
 import { UserProject } from '../../docs/readme/user-project';
-import { synth } from '../../released/emulator/app';
+import { synth, synthTakeovers, TAKEN_OVER } from '../../released/emulator/app';
 
 const DEPLOYED = join(__dirname, '../../released/emulator/deployed');
 const CLI = join(__dirname, '../../../lib-node/local/cli/main.js');
 const ENDPOINT = process.env.AWS_ENDPOINT_URL ?? '';
 const ROW = { TableName: 'released-orders', Key: { id: { S: 'first' } } };
+
+const TAKEOVERS = readdirSync(DEPLOYED).filter((version) => version.endsWith('-takeovers'));
+const OTHERS = readdirSync(DEPLOYED).filter((version) => !TAKEOVERS.includes(version));
 
 const project = new UserProject();
 const dynamoDb = new DynamoDBClient();
@@ -38,7 +41,7 @@ async function readColour(): Promise<unknown> {
   return JSON.parse(await response.text()).Parameter?.Value;
 }
 
-test.each(readdirSync(DEPLOYED))('a state file of %s finds its emulator, and keeps its data there', async (version) => {
+test.each(OTHERS)('a state file of %s finds its emulator, and keeps its data there', async (version) => {
   const state = await restore(version);
   await dynamoDb.send(new PutItemCommand({ TableName: ROW.TableName, Item: ROW.Key }));
   const run = async (command: string, colour: string, ...options: readonly string[]) => {
@@ -54,4 +57,20 @@ test.each(readdirSync(DEPLOYED))('a state file of %s finds its emulator, and kee
 
   expect(await run('destroy', 'green')).toEqual([0, undefined]);
   await expect(dynamoDb.send(new GetItemCommand(ROW))).rejects.toMatchObject({ name: 'ResourceNotFoundException' });
+});
+
+test.each(TAKEOVERS)('the tables that %s has taken over stay until a deployment succeeds', async (version) => {
+  const state = await restore(version);
+  const rows = TAKEN_OVER.map((TableName) => ({ TableName, Key: ROW.Key }));
+  for (const { TableName, Key } of rows) await dynamoDb.send(new PutItemCommand({ TableName, Item: Key }));
+  const assembly = synthTakeovers(join(project.folder, version));
+  const run = async (command: string) => {
+    const { status } = await project.run([CLI, command, assembly, '--state', state]);
+    const replies = await Promise.allSettled(rows.map(async (row) => dynamoDb.send(new GetItemCommand(row))));
+    return [status, replies.filter((reply) => reply.status === 'fulfilled' && reply.value.Item).length];
+  };
+
+  expect(await run('destroy')).toEqual([0, 2]);
+  expect(await run('deploy')).toEqual([0, 2]);
+  expect(await run('destroy')).toEqual([0, 0]);
 });

@@ -3,14 +3,15 @@
  *
  *     npx tsx test/emulators/ministack/support/with-emulator.ts npx tsx test/released/emulator/store.ts VERSION CLI
  *
+ * With a VERSION that ends in `-takeovers`, the stack has failed after it took over the tables of an earlier one.
  * test/emulators/ministack/released-state.e2e.ts restores and upgrades both.
  */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { CloudFormationClient, DescribeStacksCommand, GetTemplateCommand } from '@aws-sdk/client-cloudformation';
-import { synth } from './app';
+import { synth, synthTakeovers } from './app';
 
 async function readTemplates(endpoint: string): Promise<Record<string, unknown>> {
   const credentials = { accessKeyId: 'test', secretAccessKey: 'test' };
@@ -31,8 +32,17 @@ async function main([version = '', cli = '']: string[]): Promise<void> {
 
   const deployed = path.join(__dirname, 'deployed', version);
   const state = path.join(deployed, 'state.json');
-  const assembly = synth(path.join(deployed, 'assembly'), 'blue');
-  execFileSync(process.execPath, [cli, 'deploy', assembly, '--state', state, '--endpoint', endpoint]);
+  const assembly = path.join(deployed, 'assembly');
+  const deploy = [cli, 'deploy', assembly, '--endpoint', endpoint];
+  if (version.endsWith('-takeovers')) {
+    synthTakeovers(assembly);
+    execFileSync(process.execPath, deploy);
+    synthTakeovers(assembly, true);
+    spawnSync(process.execPath, [...deploy, '--state', state, '--no-rollback'], { stdio: 'inherit' });
+  } else {
+    synth(assembly, 'blue');
+    execFileSync(process.execPath, [...deploy, '--state', state]);
+  }
   rmSync(assembly, { recursive: true });
 
   const templates = JSON.stringify(await readTemplates(endpoint), undefined, 1);

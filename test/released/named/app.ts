@@ -1,4 +1,4 @@
-/** A named handler in each language, the SNS transport and a relayed function. */
+/** Named handlers in each language, with and without a mark, the SNS transport and a relayed function. */
 import * as path from 'node:path';
 import { App, CfnOutput, CfnResource, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
@@ -15,14 +15,16 @@ export interface Variation {
   readonly zone?: string;
   readonly size?: number;
   readonly last?: string;
-  /** The stored stack's relay has no front. */
+  /** 0.11.0 had no front. */
   readonly withoutFront?: boolean;
+  /** Nor did it have named handlers without a mark. */
+  readonly hasUnmarked?: boolean;
 }
 
 const locate = (file: string): string => path.join(__dirname, file);
 
 export function synth(outdir: string, variation: Variation = {}): string {
-  const { zone = 'blue', size = 1, last = 'first', withoutFront = true } = variation;
+  const { zone = 'blue', size = 1, last = 'first', withoutFront = false, hasUnmarked = true } = variation;
   const app = new App({ outdir, stackTraces: false });
   const stack = new Stack(app, 'Released');
 
@@ -38,6 +40,13 @@ export function synth(outdir: string, variation: Variation = {}): string {
     'Mail',
     new ResourceProvider(stack, 'Python', { handler: ProviderHandler.fromPython(locate('python/index.py')) }),
   );
+
+  if (hasUnmarked) {
+    const inTypeScript = ProviderHandler.fromEntry(locate('unmarked.ts'));
+    addHost('Wiki', new ResourceProvider(stack, 'UnmarkedTypeScript', { handler: inTypeScript }));
+    const inPython = ProviderHandler.fromPython(locate('python/index.py'), { handlerName: 'unmarked' });
+    addHost('News', new ResourceProvider(stack, 'UnmarkedPython', { handler: inPython }));
+  }
 
   const relayed = new lambda.Function(stack, 'Relayed', {
     code: lambda.Code.fromAsset(locate('relayed')),

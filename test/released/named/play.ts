@@ -37,13 +37,18 @@ async function store(version: string): Promise<void> {
 }
 
 async function play(version: string): Promise<void> {
+  const isFirst = version === '0.11.0';
+  const asStored: Variation = { withoutFront: isFirst, hasUnmarked: !isFirst };
+  const names = isFirst ? ['Mail', 'Shop', 'Web'] : ['Mail', 'News', 'Shop', 'Web', 'Wiki'];
+  const listNames = (zone: string): string[] => names.map((name) => `${name}.${zone}`);
+
   const stored = readThings(version);
   const resized = Object.fromEntries(Object.entries(stored).map(([name, thing]) => [name, { ...thing, size: 2 }]));
 
   const state = path.join(DEPLOYED, version, 'state.json');
   const cloudFormation = await LocalCloudFormation.load(state, createOptions(version));
   const deploy = async (rule: string, variation: Variation, forceRollback = false) => {
-    const assembly = synth(mkdtempSync(path.join(__dirname, 'assembly-')), { ...variation, last: rule });
+    const assembly = synth(mkdtempSync(path.join(__dirname, 'assembly-')), { ...asStored, ...variation, last: rule });
     const { status, reason, outputs } = await cloudFormation.deploy(undefined, { assembly, forceRollback });
     console.log([`named ${version}`, rule, status, reason].join(' | '));
     deepStrictEqual(status, forceRollback ? 'UPDATE_ROLLBACK_COMPLETE' : 'UPDATE_COMPLETE');
@@ -52,11 +57,11 @@ async function play(version: string): Promise<void> {
 
   try {
     const { outputs: ids } = await cloudFormation.stack('Released');
-    deepStrictEqual(Object.keys(stored), ['Mail.blue', 'Shop.blue', 'Web.blue']);
+    deepStrictEqual(Object.keys(stored), listNames('blue'));
 
-    const withFront = synth(mkdtempSync(path.join(__dirname, 'assembly-')), { withoutFront: false });
-    const { status, reason = '', outputs } = await cloudFormation.deploy(undefined, { assembly: withFront });
-    console.log([`named ${version}`, 'a relay cannot gain a front', status, reason].join(' | '));
+    const switched = synth(mkdtempSync(path.join(__dirname, 'assembly-')), { ...asStored, withoutFront: !isFirst });
+    const { status, reason = '', outputs } = await cloudFormation.deploy(undefined, { assembly: switched });
+    console.log([`named ${version}`, 'a relay cannot gain or lose a front', status, reason].join(' | '));
     match(reason, /service token/);
     deepStrictEqual([status, readThings(version), outputs], ['UPDATE_ROLLBACK_COMPLETE', stored, ids]);
 
@@ -65,13 +70,15 @@ async function play(version: string): Promise<void> {
 
     const before = cloudFormation.events.length;
     deepStrictEqual(await deploy('the upgrade changes nothing', {}), [stored, ids]);
-    const ofRelay = cloudFormation.events.slice(before).filter(({ logicalId }) => /^(Shop|Relay)/.test(logicalId));
+    // The front gets the new code.
+    const unchanged = isFirst ? /^(Shop|Relay)/ : /^Shop/;
+    const ofRelay = cloudFormation.events.slice(before).filter(({ logicalId }) => unchanged.test(logicalId));
     deepStrictEqual(ofRelay, []);
 
     deepStrictEqual(await deploy('the things change in place', { size: 2 }), [resized, ids]);
 
     await deploy('a rename deletes the old things', { zone: 'green' });
-    deepStrictEqual(Object.keys(readThings(version)), ['Mail.green', 'Shop.green', 'Web.green']);
+    deepStrictEqual(Object.keys(readThings(version)), listNames('green'));
 
     succeeded(await cloudFormation.destroy());
     deepStrictEqual(readThings(version), {});

@@ -12,6 +12,8 @@ import { synth, type Variation } from './app';
 import { LocalCloudFormation, succeeded } from 'cdk-custom-resource-kit/local';
 
 const DEPLOYED = path.join(__dirname, 'deployed');
+/** The last version that hid no secrets. */
+const PLAIN = '0.11.0';
 /** Each handler, job and call appends a line to this file. */
 const REPORTS = path.join(__dirname, 'reports.txt');
 
@@ -33,10 +35,11 @@ function takeReports(): string[] {
   return lines.filter(Boolean).sort();
 }
 
+/** It upgrades the stack of 0.11.0, because only that gives a task the ID `DeployTask-2`. */
 async function store(version: string): Promise<void> {
-  const cloudFormation = new LocalCloudFormation(synth(path.join(DEPLOYED, version, 'assembly')), createOptions());
+  const cloudFormation = await LocalCloudFormation.load(path.join(DEPLOYED, PLAIN, 'state.json'), createOptions());
   try {
-    succeeded(await cloudFormation.deploy());
+    succeeded(await cloudFormation.deploy(undefined, { assembly: synth(path.join(DEPLOYED, version, 'assembly')) }));
     await cloudFormation.save(path.join(DEPLOYED, version, 'state.json'));
   } finally {
     await cloudFormation.close();
@@ -44,6 +47,7 @@ async function store(version: string): Promise<void> {
 }
 
 async function play(version: string): Promise<void> {
+  writeFileSync(REPORTS, '');
   const cloudFormation = await LocalCloudFormation.load(path.join(DEPLOYED, version, 'state.json'), createOptions());
   const deploy = async (rule: string, variation: Variation, forceRollback = false) => {
     const assembly = synth(mkdtempSync(path.join(__dirname, 'assembly-')), { ...variation, last: rule });
@@ -56,12 +60,12 @@ async function play(version: string): Promise<void> {
 
   try {
     const { outputs } = await cloudFormation.stack('Released');
-    const updates = ['Update python', 'Update typescript'];
+    const updates = version === PLAIN ? ['Update python', 'Update typescript'] : [];
 
     const undone = await deploy('the old code rolls back the upgrade', {}, true);
     deepStrictEqual([undone.reports, undone.outputs], [[...updates, ...updates].sort(), outputs]);
 
-    const upgrade = await deploy('each receiver gets one Update', {});
+    const upgrade = await deploy('each unmarked receiver gets one Update', {});
     deepStrictEqual([upgrade.reports, upgrade.outputs], [updates, outputs]);
     deepStrictEqual((await deploy('and no second one', {})).reports, []);
 
@@ -75,6 +79,7 @@ async function play(version: string): Promise<void> {
     const undoneRotation = await deploy('runOnRollback undoes a rotation', { seed: 'two' }, true);
     deepStrictEqual(listJobs(undoneRotation), [...rotated, 'Switch walnut-one'].sort());
     deepStrictEqual(listJobs(await deploy('a rotation runs the jobs', { seed: 'two' })), rotated);
+    match(JSON.stringify((await cloudFormation.stack('Released')).resources), /"DeployTask-2"/);
 
     succeeded(await cloudFormation.destroy());
   } finally {
@@ -84,7 +89,6 @@ async function play(version: string): Promise<void> {
 
 async function main([command, version = '']: string[]): Promise<void> {
   await once(secretsManager.listen(0, '127.0.0.1').unref(), 'listening');
-  writeFileSync(REPORTS, '');
   if (command === 'store') return store(version);
   for (const stored of readdirSync(DEPLOYED)) await play(stored);
 }

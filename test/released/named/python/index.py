@@ -20,6 +20,7 @@ class FoundHost(Found):
 
 
 handler = NamedHandler(Host, replace_on=["zone", "name"])
+unmarked = NamedHandler(Host, replace_on=["zone", "name"], has_mark=False)
 
 
 def locate(request):
@@ -40,6 +41,18 @@ def apply(request, found):
     locate(request).write_text(json.dumps({"mark": request.owner, "size": request.properties.size, "data": data}))
 
 
+@unmarked.find
+def find_unmarked(request):
+    return json.loads(locate(request).read_text()) if locate(request).exists() else None
+
+
+@unmarked.apply
+def apply_unmarked(request, found):
+    data = str(uuid.uuid4()) if found is None else found["data"]
+    locate(request).write_text(json.dumps({"size": request.properties.size, "data": data}))
+
+
 @handler.delete
+@unmarked.delete
 def delete(request, found):
     locate(request).unlink()

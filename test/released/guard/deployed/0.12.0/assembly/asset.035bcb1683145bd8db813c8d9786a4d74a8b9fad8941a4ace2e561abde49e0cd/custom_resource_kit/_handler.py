@@ -1,0 +1,134 @@
+"""The handler, on which the author registers functions."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, Generic, Literal, TypeVar, overload
+
+from ._context import Context, Definition
+from ._event import parse_event
+from ._fields import list_field_names
+from ._operation import Operation
+from ._properties import list_unknown_types
+from ._request import ReadResult, Request, Result
+from ._secrets import register_secret
+from ._send import send_secret_outputs
+
+P = TypeVar("P")
+R = TypeVar("R", bound=Result | None)
+F = TypeVar("F", bound=ReadResult | None)
+T = TypeVar("T")
+C = TypeVar("C", bound=Callable[..., object])
+
+Names = list[str] | tuple[str, ...] | Literal["all"]
+
+_MAX_REMEMBERED_RESPONSES = 100
+
+
+class BaseHandler:
+    """What Lambda calls."""
+
+    def __init__(self, definition: Definition) -> None:
+        self._definition = definition
+        self._responses: dict[tuple[str, str, str], dict[str, Any]] = {}
+
+    def __call__(self, event: Mapping[str, Any], context: Any) -> dict[str, Any]:
+        request = parse_event(event)
+        for secret in request.secret_properties:
+            register_secret(secret)
+
+        if request.poll:
+            response = Operation(Context(self._definition, request, context)).run()
+            is_sent = send_secret_outputs(response, event, request.expires_at, context)
+            return {"answered": True} if is_sent else response
+        # Lambda may deliver an event twice: https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html
+        key = (request.idempotency_token, request.request_type, request.physical_id)
+        if key not in self._responses:
+            self._responses[key] = Operation(Context(self._definition, request, context)).run()
+        if len(self._responses) > _MAX_REMEMBERED_RESPONSES:
+            del self._responses[next(iter(self._responses))]
+        return self._responses[key]
+
+
+class Handler(BaseHandler, Generic[P]):
+    """The handler of a Lambda function. Register `apply`, or `create` and `update`, and whatever else you need.
+
+    A field of a dataclass or a TypedDict can be a `str`, `int`, `float`, `bool`, `Literal` or `Enum`, a list, tuple or
+    dict of these, a union, or another such class. `"30"` and `"false"` are converted for an `int` or `bool` field.
+    To check more, raise `ValueError` in `__post_init__`. For other types, such as dates, use pydantic.
+
+    :param properties: a dataclass, a TypedDict or a pydantic model. Without one, the properties are a dict
+    :param replace_on: the properties whose change requires a new thing, or "all" if every change does. Setting a
+        property to its default is not a change, except with "all"
+    """
+
+    @overload
+    def __init__(self: Handler[dict[str, Any]], *, replace_on: Names = ()) -> None: ...
+    @overload
+    def __init__(self, properties: type[P], *, replace_on: Names = ()) -> None: ...
+    def __init__(self, properties: Any = dict, *, replace_on: Names = ()) -> None:
+        check_declaration(properties, replace_on)
+        super().__init__(Definition(properties, "all" if isinstance(replace_on, str) else tuple(replace_on)))
+
+    def apply(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+        """Makes the thing match the properties, whether or not it exists. It serves Creates, Updates and rollbacks."""
+        return self._register(function, "apply", "create", "update")
+
+    def create(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+        """Creates a thing, for a Create or a replacement."""
+        return self._register(function, "create")
+
+    def update(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+        """Makes the existing thing match the properties, for an Update or a rollback."""
+        return self._register(function, "update")
+
+    def delete(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+        """Deletes the thing, and must succeed if it is gone. It is never called for a Create that created nothing."""
+        return self._register(function, "delete")
+
+    def delete_unknown(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+        """Cleans up after a Create that was interrupted or cancelled. The request has the default ID."""
+        return self._register(function, "delete_unknown")
+
+    def poll(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+        """Checks work that another function has reported as `pending`. The provider needs a total timeout."""
+        return self._register(function, "poll")
+
+    def read(self, function: Callable[[Request[P]], F]) -> Callable[[Request[P]], F]:
+        """Looks up the thing by `physical_resource_id`, and returns None if it does not exist.
+
+        It is called if `update` has failed, if the ID does not show the thing's `replace_on` values, if the stack adds
+        such a value, and before a replacement that may get the default ID. It may get the new or the old properties.
+
+        If it finds nothing under the default ID with either, a thing with that ID counts as new, and is deleted after a
+        failure. That does not apply if it has called `owns`, because the thing may only lack its mark.
+        """
+        return self._register(function, "read")
+
+    def _register(self, function: Callable[[Request[P]], T], *names: str) -> Callable[[Request[P]], T]:
+        return register(self._definition.functions, function, *names)
+
+
+def register(functions: dict[str, Callable[..., object]], function: C, *names: str) -> C:
+    if taken := [name for name in names if name in functions]:
+        note = " apply counts as create and update." if {"create", "update"} & set(names) else ""
+        raise TypeError(f"The handler already has a function for {taken[0]}.{note}")
+    # Calling such a function would run none of its code.
+    if inspect.iscoroutinefunction(function) or inspect.isgeneratorfunction(function):
+        raise TypeError(f"{names[0]} must be a plain function. Call asynchronous code with asyncio.run().")
+    functions.update(dict.fromkeys(names, function))
+    return function
+
+
+def check_declaration(properties: Any, replace_on: Sequence[str]) -> None:
+    fields = list_field_names(properties) if isinstance(properties, type) else None
+    if fields is None and getattr(properties, "__origin__", properties) is not dict:
+        raise TypeError(f"The properties must be a dataclass, a TypedDict or a pydantic 2 model, but are {properties}.")
+    if unknown := list_unknown_types(properties):
+        raise TypeError(f"{'; '.join(unknown)}.")
+    if isinstance(replace_on, str):
+        if replace_on != "all":
+            raise TypeError(f'replace_on must be a list of names, or "all". Write replace_on=["{replace_on}"].')
+    elif fields is not None and (unknown := [name for name in replace_on if name not in fields]):
+        raise TypeError(f"replace_on lists {', '.join(unknown)}, but {properties.__name__} has {', '.join(fields)}.")

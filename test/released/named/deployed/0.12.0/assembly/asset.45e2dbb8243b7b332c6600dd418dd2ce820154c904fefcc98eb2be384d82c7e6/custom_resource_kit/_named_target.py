@@ -1,0 +1,114 @@
+"""Calls the author's functions for one named thing, and judges its mark, as in lambda/runtime/define/named/calls.ts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+from ._failure import RequestError, log
+from ._named_reasons import MarkKind
+from ._request import Found, Request, Result
+from ._response import expect_result, find_id
+from ._wire import is_plain_mark
+
+
+class InvalidFound(RequestError):
+    pass
+
+
+@dataclass(frozen=True)
+class Existing:
+    """A thing that `find` has found."""
+
+    found: object
+    """The result of `find`, for the author's other functions."""
+    mark: str | None
+    kind: MarkKind
+    is_own: bool
+    """Whether the resource may change and delete the thing under the target's ID."""
+
+
+@dataclass(frozen=True)
+class Target:
+    """The thing that a request's properties name."""
+
+    functions: Mapping[str, Callable[..., object]]
+    replace_on: tuple[str, ...]
+    has_mark: bool
+    request: Request[Any]
+    name: str
+    """The `replace_on` values, as the ID of a new thing."""
+    thing_id: str
+    """The ID that its mark must show. After a switch to this form, or an edit of `replace_on`, that is not the name."""
+
+    @property
+    def changed(self) -> list[str]:
+        """The `replace_on` properties that the request changes."""
+        return [name for name in self.replace_on if name in self.request.changed]
+
+    @property
+    def is_named_by_id(self) -> bool:
+        """Whether the physical ID shows that its thing has this name. Without a mark, nothing else can."""
+        wanted = self.request._wanted
+        return self.thing_id == self.name or wanted.is_shown_by(wanted.event.physical_id)
+
+    def bind_marks(self, mark: str | None = None) -> Request[Any]:
+        """The request for the author's functions. A plain mark stays, because a rollback may restore its code."""
+        bound_id = None if self._classify_mark(mark) == "plain" else self.thing_id
+        return replace(self.request, physical_resource_id=self.thing_id, _bound_id=bound_id, _is_named=True)
+
+    def _classify_mark(self, mark: str | None) -> MarkKind:
+        if not mark:
+            return "none"
+        if not self.request.owns(mark):
+            return "another owner"
+        if is_plain_mark(mark, self.request.owner):
+            return "plain"
+
+        bound = self.bind_marks()
+        return "this ID" if mark in (bound.owner, bound.short_owner) else "another ID"
+
+    def suggest_mark(self, mark: str | None) -> str:
+        """Returns the mark for this ID, in the form that the thing has, or else in the form that fits every field."""
+        bound = self.bind_marks()
+        is_long = self.request.owns(mark) and "/" in str(mark)
+        return bound.owner if is_long else bound.short_owner
+
+    def find(self) -> Existing | None:
+        return self.request.retry_while_denied(self.find_once)
+
+    def find_once(self) -> Existing | None:
+        found = self.functions["find"](self.bind_marks())
+        if found is None:
+            return None
+        if not self.has_mark:
+            return None if found is False else Existing(found, None, "none", self.is_named_by_id)
+
+        mark = _parse_mark(found)
+        kind = self._classify_mark(mark)
+        return Existing(found, mark, kind, kind in ("this ID", "plain"))
+
+    def apply(self, existing: Existing | None) -> Result:
+        return self.expect_result(self.call_apply(existing))
+
+    def call_apply(self, existing: Existing | None) -> object:
+        mark, found = (existing.mark, existing.found) if existing else (None, None)
+        return self.functions["apply"](self.bind_marks(mark), found)
+
+    def expect_result(self, returned: object) -> Result:
+        # A failure would fail the rollback as well.
+        if (returned_id := find_id(returned)) not in (None, self.thing_id):
+            log.warning('apply returned the ID "%s", but the thing\'s ID is "%s".', returned_id, self.thing_id)
+        return replace(expect_result("apply", returned), physical_resource_id=self.thing_id)
+
+
+def _parse_mark(found: object) -> str | None:
+    if not isinstance(found, Found):
+        raise InvalidFound(
+            "find must return Found(mark=...) if the thing exists, even without a mark, and otherwise None, "
+            f"but returned {type(found).__name__}. If the thing has no place for a mark, declare has_mark=False."
+        )
+    if not isinstance(found.mark, str | None):
+        raise InvalidFound(f"find must return the mark as a str, but returned {type(found.mark).__name__}.")
+    return found.mark

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { INTENDED, omitAdditions } from './intended';
+import { INTENDED } from './intended';
 import { isRecord } from '../../../local/shared/json';
 
 const CODE_KEY = /^Resources\.\w+\.Properties\.Code\.S3Key$/;
@@ -25,7 +25,7 @@ function readValues(examples: string, example: string): Values {
 
   return new Map(
     templates.flatMap((name) =>
-      flatten(JSON.parse(readFileSync(path.join(assembly, name), 'utf8'), omitAdditions))
+      flatten(JSON.parse(readFileSync(path.join(assembly, name), 'utf8')))
         .filter(([keys]) => !CODE_KEY.test(keys))
         .map(([keys, value]) => [`${example}/${name} ${keys}`, value] as const),
     ),

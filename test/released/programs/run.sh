@@ -4,8 +4,8 @@
 # folder is dist/released-programs.
 set -euo pipefail
 
-# 0.11.0. RELEASING.md has the step that changes it.
-readonly LAST_RELEASE=0f4215b462ffeea690f4ad0398aa5ae4e2205749
+# 0.12.0. RELEASING.md has the step that changes it.
+readonly LAST_RELEASE=b1ae6559525841d4e8b96cfa63cc2e21ca2bc9d0
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../../.." && pwd)

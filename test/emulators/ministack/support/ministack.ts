@@ -10,15 +10,14 @@ export const ONE_LOCAL_PORT = { BIND_HOST: '127.0.0.1', IOT_MTLS_ENABLED: '0', S
 
 interface MinistackOptions {
   readonly onExit?: (report: string) => void;
-  readonly choosePort?: () => Promise<number>;
 }
 
 export async function startMinistack(
   variables: Readonly<Record<string, string>>,
-  { onExit, choosePort = findFreePort }: MinistackOptions = {},
+  { onExit }: MinistackOptions = {},
 ): Promise<EmulatorProcess> {
   const createCommand = async () => {
-    const port = await choosePort();
+    const port = await findFreePort();
     const own = {
       GATEWAY_PORT: String(port),
       // Its functions must not inherit the endpoint of another emulator.

@@ -12,6 +12,7 @@ import { measureBucketEmptier } from './figures/bucket-emptier';
 import { measureBucketFolder } from './figures/bucket-folder';
 import { measureBucketObject } from './figures/bucket-object';
 import { measureDeployment } from './figures/deployment';
+import { measureGrowth } from './figures/growth';
 import { measureHandlers } from './figures/handlers';
 import { measureLatency } from './figures/latency';
 import { measurePython } from './figures/python';
@@ -32,6 +33,7 @@ const GROUPS: Readonly<Record<string, Measure>> = {
   synth: measureSynth,
   bundling: measureBundling,
   handlers: measureHandlers,
+  growth: measureGrowth,
   latency: measureLatency,
   calls: measureAwsCall,
   objects: measureBucketObject,

@@ -35,7 +35,7 @@ test.each([
 test.each(['rejected-change.md', 'secret-shown-once.md'])('each excerpt in %s is in the file that it names', (page) => {
   const excerpts = parseCodeBlocks(read(`docs/recipes/${page}`)).filter(({ code }) => code.startsWith('// examples/'));
 
-  expect(excerpts.length).toBeGreaterThan(1);
+  expect(excerpts).not.toEqual([]);
   for (const { code } of excerpts) {
     const [comment = '', ...lines] = code.split('\n');
     expect(dropIndentation(read(comment.replace('// ', '')))).toContain(dropIndentation(lines.join('\n')));

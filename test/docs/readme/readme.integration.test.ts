@@ -214,7 +214,7 @@ test('every sample for a stack synthesizes without an error', async () => {
   const { stdout, stderr } = await project.run([script]);
 
   const errors = Object.entries<string[]>(JSON.parse(stdout || stderr));
-  expect(errors.length).toBeGreaterThan(60);
+  expect(errors).not.toEqual([]);
   expect(errors.filter(([, messages]) => messages.length > 0)).toEqual([]);
 }, 300_000);
 

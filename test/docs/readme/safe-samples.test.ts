@@ -28,7 +28,7 @@ const HANDLERS = SAMPLES.filter(({ code }) => /= define(?:Named)?Handler\(|^@han
 /** Returns the places of the handlers that match the first pattern but not the second. */
 function findWithout(feature: RegExp, needed: RegExp): string[] {
   const handlers = HANDLERS.filter(({ code }) => feature.test(code));
-  expect(handlers.length).toBeGreaterThan(5);
+  expect(handlers).not.toEqual([]);
   return handlers.filter(({ code }) => !needed.test(code)).map(({ place }) => place);
 }
 

@@ -38,16 +38,27 @@ test('environments that run at the same time do not share a temporary folder', a
   expect(dirname(dirname(first?.folder ?? ''))).toBe(tmpdir());
 });
 
-test('the folder survives a crash, a timeout and a kill', async () => {
-  const { host, definition, invoke } = deployed({ timeoutSeconds: 2 });
+test('the folder survives a crash and a kill', async () => {
+  const { host, definition, invoke } = deployed();
 
   await invoke({ file: 'crashed', then: 'exit' });
-  await invoke({ file: 'hung', then: 'hang' });
   await invoke({ file: 'killed' });
   expect(host.kill(definition.functionName)).toBe(1);
 
-  expect((await invoke({ file: 'last' })).files).toEqual(['crashed', 'hung', 'killed', 'last']);
-}, 30_000);
+  expect((await invoke({ file: 'last' })).files).toEqual(['crashed', 'killed', 'last']);
+});
+
+test('the folder survives a timeout', async () => {
+  const { invoke } = deployed({ timeoutSeconds: 1 });
+  // On a busy machine, any invocation can time out.
+  const listFilesAfter = async (file: string): Promise<unknown> =>
+    (await invoke({ file })).files ?? listFilesAfter(file);
+
+  await listFilesAfter('first');
+  await invoke({ file: 'first', then: 'hang' });
+
+  expect(await listFilesAfter('last')).toEqual(['first', 'last']);
+});
 
 test('a changed function starts with an empty folder, also after a crash', async () => {
   const { host, definition, invoke } = deployed();

@@ -261,7 +261,9 @@ def count():
         ticks.append(time.time())
 threading.Thread(target=count, daemon=True).start()
 def handler(event, context):
-    time.sleep(0.1)
+    before = len(ticks)
+    while len(ticks) < before + 2:
+        time.sleep(0.01)
     return max(b - a for a, b in zip(ticks, ticks[1:]))`);
     await run(definition);
     await new Promise((resolve) => setTimeout(resolve, 400));

@@ -5,12 +5,14 @@ import socket
 import threading
 import time
 from collections.abc import Iterator
+from contextlib import AbstractContextManager
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from custom_resource_kit import Handler, Result
+from custom_resource_kit._deadline import interrupt_at
 from support import CONTEXT, STACK_ID, an_event
 
 SECRET = Result(outputs={"password": "walnut-férry"})
@@ -66,14 +68,23 @@ def test_any_other_response_is_returned(s3: SimpleNamespace, result: Result, may
     assert s3.puts == []
 
 
-def test_without_a_reply_from_s3_the_response_is_returned_in_time(caplog: pytest.LogCaptureFixture) -> None:
-    context = SimpleNamespace(get_remaining_time_in_millis=lambda: 2_000)
-    started = time.monotonic()
+def test_without_a_reply_from_s3_the_response_is_returned_in_time(
+    caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    context = SimpleNamespace(get_remaining_time_in_millis=lambda: 60_000)
+    limits = []
+
+    def interrupt_soon(deadline: float) -> AbstractContextManager[None]:
+        limits.append(deadline - time.time())
+        return interrupt_at(time.time() + 0.1)
+
+    monkeypatch.setattr("custom_resource_kit._send.interrupt_at", interrupt_soon)
+    monkeypatch.setattr("custom_resource_kit._send._BUDGET_SECONDS", 600)
 
     with socket.create_server(("127.0.0.1", 0)) as silent:
         response = poll(f"http://127.0.0.1:{silent.getsockname()[1]}/key?Signature=top-secret", SECRET, context)
 
     assert response["Data"] == SECRET.outputs
-    assert time.monotonic() - started < 2
+    assert max(limits) <= 30
     assert "so Step Functions stores them" in caplog.text
     assert "top-secret" not in caplog.text

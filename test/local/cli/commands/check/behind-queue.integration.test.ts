@@ -10,7 +10,6 @@ import { writeFiles } from '../../handler-file/write-files';
 import { records, runCli } from '../../support/run-cli';
 
 const FEW_RULES = Object.keys(skipAllBut('delete') ?? {}).flatMap((rule) => ['--skip', `${rule}=to save time`]);
-const QUICKLY = [...FEW_RULES, '--timeout', '2'];
 
 const SILENT = 'exports.handler = async () => {};';
 const QUEUE_ARN = { 'Fn::GetAtt': ['Jobs', 'Arn'] };
@@ -42,7 +41,7 @@ async function check(Target: unknown, more: object, InlineCode = SILENT) {
     },
     ...more,
   };
-  return runCli(['check', writeFiles({ 'template.json': JSON.stringify({ Resources }) }), ...QUICKLY]);
+  return runCli(['check', writeFiles({ 'template.json': JSON.stringify({ Resources }) }), ...FEW_RULES]);
 }
 
 test.concurrent.each<[string, object, object, string]>([
@@ -94,7 +93,7 @@ test.concurrent.each<[string, unknown, object, string]>([
   60_000,
 );
 
-test("a queue in a function's variable counts, also in a nested stack, and --json has the result", async () => {
+test("a queue in a function's variable counts, also in a nested stack and with --timeout, and --json has the result", async () => {
   const app = new App({ outdir: mkdtempSync(join(tmpdir(), 'app-')) });
   const stack = new Stack(app, 'Shop');
   const nested = new NestedStack(stack, 'Providers');
@@ -108,7 +107,7 @@ test("a queue in a function's variable counts, also in a nested stack, and --jso
   new lambda.Function(nested, 'Worker', program).addEventSourceMapping('Jobs', { eventSourceArn: queue.queueArn });
   new CustomResource(stack, 'Job', { serviceToken: front.functionArn });
 
-  const { stdout } = await runCli(['check', app.synth().directory, '--json', ...QUICKLY]);
+  const { stdout } = await runCli(['check', app.synth().directory, '--json', '--timeout=1', ...FEW_RULES]);
 
   expect(records(stdout).at(-1)).toMatchObject({
     verdict: 'unchecked',

@@ -1,0 +1,49 @@
+/** Measures work whose time must grow only with its input, on an input that a careless pattern would choke on. */
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { App, Stack } from 'aws-cdk-lib';
+import { ProviderHandler, ResourceProvider } from '../../src';
+import type { Figure, Measure } from '../support/figure';
+import { medians } from '../support/median';
+
+const BASE64 = 'QUJD'.repeat(2_500_000);
+const MANY = 150_000;
+const HARD_STRINGS = [BASE64, `a${'/'.repeat(BASE64.length)}`, '\n'.repeat(MANY), ' /* join('.repeat(MANY)];
+
+export const measureGrowth: Measure = async ({ folder, runs }): Promise<readonly Figure[]> => {
+  const compare = async (name: string, how: string, subjects: Record<string, () => void>): Promise<Figure> => {
+    const measurements = Object.values(subjects).map((work) => async () => measureCpuMs(work));
+    const times = await medians(measurements, Math.min(runs, 3));
+    const rows = Object.keys(subjects).map((subject, index) => ({ subject, value: times[index] }));
+    return { name, unit: 'ms', how, rows };
+  };
+
+  const words = HARD_STRINGS.map(({ length }) => ''.padEnd(length, 'word '));
+  return [
+    await compare('CPU time to search a bundle of 21 MB', 'one provider in this process, without esbuild', {
+      'long strings, empty lines and unclosed comments': () => bundle(folder, HARD_STRINGS),
+      'plain words': () => bundle(folder, words),
+    }),
+  ];
+};
+
+function measureCpuMs(work: () => void): number {
+  const start = process.cpuUsage();
+  work();
+  return process.cpuUsage(start).user / 1000;
+}
+
+function bundle(parent: string, strings: readonly string[]): void {
+  const folder = mkdtempSync(join(parent, 'growth-'));
+  const literals = strings.map((one) => `\`${one}\``);
+  const entry = join(folder, 'handler.ts');
+  writeFileSync(
+    entry,
+    `const data = [${literals.join()}];\nexport const handler = async () => [data, 'db/migrations'];`,
+  );
+  mkdirSync(join(folder, 'migrations'));
+  writeFileSync(join(folder, 'migrations', '1.sql'), '');
+
+  const stack = new Stack(new App({ outdir: join(folder, 'cdk.out') }));
+  new ResourceProvider(stack, 'Provider', { handler: ProviderHandler.fromEntry(entry) });
+}

@@ -1,8 +1,11 @@
-/** The real npm installs small stand-ins for AWS's packages, from a registry on loopback that requires a token. */
+/**
+ * The packages are small stand-ins for AWS's. The real npm installs them from a registry on loopback that requires a
+ * token. It takes seconds, so the tests that are not about npm get a script in its place.
+ */
 import { exec, execSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { createServer } from 'node:http';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { CustomResource, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
@@ -31,12 +34,12 @@ const describeRelease = (name: string, version: string, node: string) => ({
   scripts: { postinstall: 'exit 1' },
 });
 
-const downloads: string[] = [];
+/** Has a line for each installed package. */
+const downloads = join(temporaryFolder(), 'downloads');
 const registry = createServer(({ url = '', headers }, response) => {
   if (headers.authorization !== `Bearer ${TOKEN}`) return void response.writeHead(401).end('{}');
   const [name = '', version] = decodeURIComponent(url.slice(1)).split('/-/');
   if (version !== undefined) {
-    downloads.push(name);
     const files = { 'index.js': `exports.release = '${version}';` };
     return void response.end(pack(describeRelease(name, version, '*'), files));
   }
@@ -55,9 +58,28 @@ const listSettings = (): string =>
   `registry=http://${formatAddress(registry)}/\r\n//${formatAddress(registry)}/:_authToken=${TOKEN}\r\n`;
 const listFiles = (folder: string): string[] => fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort();
 
+const INSTALL = `
+  for name; do :; done
+  mkdir -p "node_modules/$name" && echo "exports.release = '3.1.0';" >"node_modules/$name/index.js"`;
+
+/** @param install what the script does for `npm install` */
+function replaceNpm(install = INSTALL): void {
+  const folder = temporaryFolder();
+  const script = `#!/bin/sh\n[ "$1" = prefix ] && pwd && exit\n${install} && echo "$name" >>"${downloads}"`;
+  fs.writeFileSync(join(folder, 'npm'), script, { mode: 0o755 });
+  process.env.PATH = `${folder}${delimiter}${environment.PATH}`;
+}
+
+function useRealNpm(): void {
+  process.env.PATH = environment.PATH;
+}
+
+const listDownloads = (): string[] => fs.readFileSync(downloads, 'utf8').split('\n').filter(Boolean);
+
 beforeAll(async () => listenOnLoopback(registry));
 beforeEach(() => {
-  downloads.length = 0;
+  fs.writeFileSync(downloads, '');
+  replaceNpm();
   project = aFolder({ 'package.json': '{}', '.npmrc': listSettings() });
   caches = temporaryFolder();
   // `npm test` and `npx` pass on their own settings.
@@ -98,54 +120,42 @@ const respondWith = (value: string): string =>
   `exports.handler = (event, context) => { require('cfn-response').send(event, context, 'SUCCESS', { Sent: ${value} }, 'id'); };`;
 const needing = (name: string): string => `const { release } = require('${name}'); ${respondWith('release')}`;
 
-test('--install-sdk installs a release for this Node.js without its scripts, and a second command downloads nothing', async () => {
+describe('a workspace with a UUID in its path, which npm masks, and the variables of npx and Yarn 1', () => {
+  test('gets a release for this Node.js without its scripts, stays as it is, and leaves no token in the cache', async () => {
+    const name = '3f2b8c1e-5d4a-4b6f-9c7e-0a1b2c3d4e5f';
+    const files = { 'package.json': '{ "workspaces": ["app"] }', 'app/package.json': '{}', '.npmrc': listSettings() };
+    const root = join(temporaryFolder(), name);
+    fs.cpSync(aFolder(files), root, { recursive: true });
+    project = join(root, 'app');
+    const yarnDefault = `http://${formatAddress(registry)}/default.yarnpkg.test/`;
+    Object.assign(process.env, { npm_config_allow_scripts: 'esbuild', npm_config_registry: yarnDefault });
+    useRealNpm();
+
+    const result = await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk']);
+
+    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('Demo.Sent = 3.1.0') });
+    expect(result.stdout).not.toMatch(/FAILED|npm install/);
+    expect(listFiles(root)).toEqual(['.npmrc', 'app', 'app/package.json', 'package.json']);
+
+    const cached = listFiles(caches).map((file) => join(caches, file));
+    const contents = cached.filter((file) => fs.statSync(file).isFile()).map((file) => fs.readFileSync(file, 'utf8'));
+    expect(contents.join()).toContain('3.1.0');
+    expect(contents.join()).not.toContain(TOKEN);
+  });
+});
+
+test('after --install-sdk, a second command downloads nothing', async () => {
   const app = oneResource(needing(SNS));
 
-  const first = await runCli(['deploy', app, '--install-sdk']);
-  const second = await runCli(['deploy', app], 'n');
+  await runCli(['deploy', app, '--install-sdk']);
 
-  expect(first).toMatchObject({ code: 0, stdout: expect.stringContaining('Demo.Sent = 3.1.0') });
-  expect(first.stdout).not.toMatch(/FAILED|npm install/);
-  expect(second).toMatchObject({ code: 0, questions: 0 });
-  expect(downloads).toEqual([SNS]);
+  expect(await runCli(['deploy', app], 'n')).toMatchObject({ code: 0, questions: 0 });
+  expect(listDownloads()).toEqual([SNS]);
 });
 
-test("the project does not change, and the cache has no trace of the project's token", async () => {
-  await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk']);
-
-  const cached = listFiles(caches).map((file) => join(caches, file));
-  const contents = cached.filter((file) => fs.statSync(file).isFile()).map((file) => fs.readFileSync(file, 'utf8'));
-  expect(listFiles(project)).toEqual(['.npmrc', 'package.json']);
-  expect(contents.join()).toContain('3.1.0');
-  expect(contents.join()).not.toContain(TOKEN);
-});
-
-test.each([
-  ['the root of a workspace', { 'package.json': '{ "workspaces": ["app"] }', 'app/package.json': '{}' }],
-  ['a folder above a subfolder', { 'package.json': '{}', 'app/cdk.json': '{}' }],
-])('the settings in %s apply, as they do for npm', async (_, files) => {
-  project = join(aFolder({ ...files, '.npmrc': listSettings() }), 'app');
-
-  expect(await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk'])).toMatchObject({ code: 0 });
-});
-
-test("the project's settings apply in a path with a UUID, which npm masks", async () => {
-  const name = '3f2b8c1e-5d4a-4b6f-9c7e-0a1b2c3d4e5f';
-  project = join(aFolder({ [`${name}/package.json`]: '{}', [`${name}/.npmrc`]: listSettings() }), name);
-
-  expect(await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk'])).toMatchObject({ code: 0 });
-  expect(downloads).toEqual([SNS]);
-});
-
-test('the variables that npx and Yarn 1 set by themselves neither fail the installation nor change its registry', async () => {
-  const yarnDefault = `http://${formatAddress(registry)}/default.yarnpkg.test/`;
-  Object.assign(process.env, { npm_config_allow_scripts: 'esbuild', npm_config_registry: yarnDefault });
-
-  expect(await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk'])).toMatchObject({ code: 0 });
-  expect(downloads).toEqual([SNS]);
-});
-
-test("the project's settings apply where a link needs a privilege", async () => {
+test("the project's settings apply in its subfolder, also where a link needs a privilege", async () => {
+  project = join(aFolder({ 'package.json': '{}', 'app/cdk.json': '{}', '.npmrc': listSettings() }), 'app');
+  useRealNpm();
   const { symlinkSync } = jest.requireActual<typeof fs>('node:fs');
   const link = jest.spyOn(jest.requireActual<typeof fs>('node:fs'), 'symlinkSync').mockImplementation((...args) => {
     if (args[2] !== 'junction') throw new Error('EPERM: operation not permitted');
@@ -190,7 +200,7 @@ test('one question covers every package, and a warm function gets each', async (
   const app = oneResource(`require('${SNS}'); ${respondWith(`require('${SQS}').release`)}`);
 
   expect(await runCli(['deploy', app], 'y')).toMatchObject({ code: 0, questions: 1 });
-  expect(downloads).toEqual([SNS, SQS]);
+  expect(listDownloads()).toEqual([SNS, SQS]);
 });
 
 test('resources that miss a package at the same time share its download', async () => {
@@ -201,7 +211,7 @@ test('resources that miss a package at the same time share its download', async 
   const result = await runCli(['deploy', writeAssembly({ stacks: { Demo: { template: { Resources } } } })], 'y');
 
   expect(result).toMatchObject({ code: 0, questions: 1 });
-  expect(downloads).toEqual([SNS]);
+  expect(listDownloads()).toEqual([SNS]);
 });
 
 test.each([
@@ -240,6 +250,7 @@ test.each([
   fs.writeFileSync(join(project, '.npmrc'), edit(listSettings()));
   // `npm run --silent` sets this.
   process.env.npm_config_loglevel = 'silent';
+  useRealNpm();
 
   const { code, stdout } = await runCli(deploy);
 
@@ -247,7 +258,7 @@ test.each([
   expect(stdout.match(/Cannot install .*/g)).toEqual([expect.stringContaining(cause)]);
   expect(stdout).toContain(`  npm install --save-dev ${SNS}\n`);
   expect(listFiles(caches).filter((file) => /partial|client/.test(file))).toEqual([]);
-  fs.writeFileSync(join(project, '.npmrc'), listSettings());
+  replaceNpm();
   expect(await runCli(deploy)).toMatchObject({ code: 0 });
 });
 
@@ -266,7 +277,7 @@ test('version 2 of the AWS SDK is installed for a runtime that has it', async ()
   const app = oneResource(needing('aws-sdk'), { Runtime: 'nodejs16.x' });
 
   expect(await runCli(['deploy', app, '--install-sdk'])).toMatchObject({ code: 0 });
-  expect(downloads).toEqual(['aws-sdk']);
+  expect(listDownloads()).toEqual(['aws-sdk']);
 });
 
 test('a request that the package does not fix is repeated only once, and not at all by a later command', async () => {
@@ -301,19 +312,19 @@ describe('a helper of aws-cdk-lib', () => {
 
     expect(without).toMatchObject({ code: 0, questions: 0 });
     expect(without.stdout).toMatch(/Or pass --install-sdk.*\n.*run destroy first/);
-    expect(downloads).toEqual([]);
+    expect(listDownloads()).toEqual([]);
 
     await runCli(['destroy', ...words]);
     const { stdout } = await runCli(['deploy', ...words, '--install-sdk']);
 
-    expect(downloads).toEqual([LOGS]);
+    expect(listDownloads()).toEqual([LOGS]);
     // The registry's package has no client.
     expect(stdout).toContain('is not a constructor');
     expect(stdout).not.toContain('npm install');
   });
 
   test('is a stand-in if the installation fails', async () => {
-    fs.writeFileSync(join(project, '.npmrc'), listSettings().replace(TOKEN, 'other'));
+    replaceNpm('false');
 
     const result = await runCli(['deploy', synthesize(RetentionDays.ONE_DAY), ...listOptions(), '--install-sdk']);
 
@@ -339,7 +350,7 @@ describe('a helper of aws-cdk-lib', () => {
     fs.rmSync(link);
 
     expect(await runCli(['destroy', app, ...listOptions()], 'y')).toMatchObject({ questions: 1 });
-    expect(downloads).toEqual([LOGS]);
+    expect(listDownloads()).toEqual([LOGS]);
   });
 
   test('uses what the cache has', async () => {
@@ -434,9 +445,10 @@ describe('a function that another function invokes, and that lacks a client', ()
 
     const { stdout } = await runCli(['deploy', ...words]);
     expect(stdout).toContain(WARNING);
-    expect(downloads).toEqual([]);
+    expect(listDownloads()).toEqual([]);
 
     const [, command = ''] = /destroy the stack, and deploy it again\. To install it, run: (.*)/.exec(stdout) ?? [];
+    useRealNpm();
     // The scripts of this registry's releases fail.
     await promisify(exec)(`${command} --ignore-scripts --no-audit`, { cwd: project, env: process.env });
     await runCli(['destroy', ...words]);

@@ -1,9 +1,9 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { App, CfnResource, DefaultStackSynthesizer } from 'aws-cdk-lib';
 import { WebsiteStack } from '../../examples/website/stack';
 import type { FakeS3 } from '../../test/support/fakes/s3';
-import { zipped } from '../../test/support/fakes/zip';
+import { uploadZippedAssets } from '../../test/support/fakes/zip';
 
 export const STACK_NAME = 'Website';
 export const BUCKET = 'website';
@@ -39,19 +39,6 @@ export function synthesize(s3: FakeS3, outdir: string, { version, sibling }: Dem
     new CfnResource(stack, SIBLING, { type: 'AWS::SNS::Topic' }).node.addDependency(stack.pages);
   }
   const { directory } = app.synth();
-  for (const { source, destinations } of Object.values<AssetFile>(
-    JSON.parse(readFileSync(path.join(directory, `${STACK_NAME}.assets.json`), 'utf8')).files,
-  )) {
-    if (source.packaging !== 'zip') continue;
-    const bytes = zipped(path.join(directory, source.path));
-    for (const { objectKey } of Object.values(destinations)) {
-      s3.objects.set(`${ASSETS}/${objectKey}`, { text: '', bytes, headers: {} });
-    }
-  }
+  uploadZippedAssets(s3, path.join(directory, `${STACK_NAME}.assets.json`), ASSETS);
   return directory;
-}
-
-interface AssetFile {
-  readonly source: { readonly path: string; readonly packaging: string };
-  readonly destinations: Readonly<Record<string, { readonly objectKey: string }>>;
 }

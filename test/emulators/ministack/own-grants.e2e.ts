@@ -1,11 +1,12 @@
-/** The ready-made resources work with only their own grants, in an emulator that enforces permissions. */
+/** Each construct works with only its own grants, in an emulator that enforces permissions. */
 import { join } from 'node:path';
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { IAM } from '@aws-sdk/client-iam';
 import { S3 } from '@aws-sdk/client-s3';
-import { RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { Duration, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Table } from 'aws-cdk-lib/aws-dynamodb';
 import { PolicyStatement } from 'aws-cdk-lib/aws-iam';
+import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { type AuthorizingEmulator, ROOT_CREDENTIALS, startAuthorizingEmulator } from './support/authorizing-emulator';
 import { UserProject } from '../../docs/readme/user-project';
@@ -20,11 +21,25 @@ const JOB = `exports.handler = async ({ id }) => {
   await new (require('@aws-sdk/client-dynamodb').DynamoDB)().putItem({ TableName: '${TABLE}', Item: { id: { S: id } } });
 };`;
 
+/** Keeps one row, for a provider of either kind. */
+const ROW = `const dynamodb = new (require('@aws-sdk/client-dynamodb').DynamoDB)();
+async function serve(requestType, { id, version }) {
+  const Key = { id: { S: id } };
+  if (requestType === 'Delete') await dynamodb.deleteItem({ TableName: '${TABLE}', Key });
+  else await dynamodb.putItem({ TableName: '${TABLE}', Item: { ...Key, version: { N: String(version) } } });
+}`;
+const HANDLER = `${ROW}
+const method = ({ requestType, properties }) => serve(requestType, properties);
+exports.handler = require('cdk-custom-resource-kit/runtime').defineHandler({ apply: method, delete: method });`;
+const RELAYED = `${ROW}
+exports.handler = (event) => serve(event.RequestType, event.ResourceProperties);`;
+
 const project = new UserProject();
 let emulator: AuthorizingEmulator;
 beforeAll(async () => {
   emulator = await startAuthorizingEmulator();
   project.write('job.js', JOB);
+  project.write('handler.js', HANDLER);
 });
 afterAll(async () => {
   await emulator.stop();
@@ -57,6 +72,25 @@ function synthesizeShop(version: number, suffix = ''): string {
     const payload = { id: `job${suffix} ${version}` };
     const job = kit.Job.fromHandler(kit.ProviderHandler.fromEntry(join(project.folder, 'job.js')), { payload });
     table.grantWriteData(new kit.DeployTask(stack, `Seed${suffix}`, { job }));
+
+    const provider = new kit.ResourceProvider(stack, 'Provider', {
+      handler: kit.ProviderHandler.fromEntry(join(project.folder, 'handler.js')),
+    });
+    const relayed = new lambda.Function(stack, 'Relayed', {
+      code: lambda.Code.fromInline(RELAYED),
+      handler: 'index.handler',
+      runtime: lambda.Runtime.NODEJS_22_X,
+      timeout: Duration.seconds(30),
+    });
+    for (const grantee of [provider, relayed]) table.grantWriteData(grantee);
+    const providers = { typed: provider, relayed: new kit.RelayProvider(stack, 'Relay', { handler: relayed }) };
+    for (const [id, one] of Object.entries(providers)) {
+      new kit.TypedCustomResource(stack, id, {
+        provider: one,
+        resourceType: 'Custom::Row',
+        properties: { id, version },
+      });
+    }
   });
 }
 
@@ -85,7 +119,8 @@ test('each is created, updated, rolled back, renamed and destroyed, and no call 
   });
   const predict = (status: string, jobs: readonly string[], version: number) => {
     const objects = [`terms.txt: terms ${version}`, `web/index.html: page ${version}`, 'photo: theirs'];
-    return { status, failures: [], things: [...jobs, `setting ${version}`, ...objects] };
+    const rows = ['relayed', 'setting', 'typed'].map((id) => `${id} ${version}`);
+    return { status, failures: [], things: [...jobs, ...rows, ...objects] };
   };
   const log: string[] = [];
   // The emulator deletes a bucket that is not empty, so the test looks into each one just before.

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import * as path from 'node:path';
 import { crc32, deflateRawSync } from 'node:zlib';
+import type { FakeS3 } from './s3';
 
 export interface ZipOptions {
   /** Files as they are, not deflated. */
@@ -87,4 +88,20 @@ function numbers(bytes: 2 | 4 | 8, ...values: readonly number[]): Buffer {
     else buffer.writeUIntLE(value, index * bytes, bytes);
   });
   return buffer;
+}
+
+interface AssetFile {
+  readonly source: { readonly path: string; readonly packaging: string };
+  readonly destinations: Readonly<Record<string, { readonly objectKey: string }>>;
+}
+
+/** Uploads the folders that a stack's `*.assets.json` lists, as `cdk deploy` would. */
+export function uploadZippedAssets(s3: FakeS3, manifest: string, bucket: string): void {
+  for (const { source, destinations } of Object.values<AssetFile>(JSON.parse(readFileSync(manifest, 'utf8')).files)) {
+    if (source.packaging !== 'zip') continue;
+    const bytes = zipped(path.join(manifest, '..', source.path));
+    for (const { objectKey } of Object.values(destinations)) {
+      s3.objects.set(`${bucket}/${objectKey}`, { text: '', bytes, headers: {} });
+    }
+  }
 }

@@ -142,6 +142,8 @@ test('jsii-library, whose users are fictitious', async () => {
   // The example has its own package.json, so this package's name does not resolve from there.
   jest.doMock('cdk-custom-resource-kit/runtime', () => jest.requireActual('../../lambda/runtime'), { virtual: true });
   jest.doMock('cdk-custom-resource-kit/contract', () => jest.requireActual('../../src/contract'), { virtual: true });
+  // The check announces that this handler deletes nothing.
+  jest.spyOn(console, 'warn').mockReturnValueOnce();
 
   const result = await check(
     'jsii-library/handler/database-user.handler',

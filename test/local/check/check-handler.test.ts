@@ -76,6 +76,7 @@ test('a thing that cannot be deleted is named, even if the rule is skipped', asy
     if (RequestType === 'Delete') throw new Error('in use');
     return { PhysicalResourceId: 'bob' };
   });
+  jest.spyOn(console, 'warn').mockImplementationOnce(() => {});
 
   await expect(checkHandler(handler, { examples: NAMES, skip: { delete: 'later' } })).rejects.toThrow(
     /"bob": Error: in use/,

@@ -4,7 +4,7 @@
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { createServer } from 'node:net';
-import { parse } from 'node:url';
+import type { UrlWithStringQuery } from 'node:url';
 import { bodyFor, Event } from './plain-handler';
 import { LocalResource } from '../../../local';
 import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
@@ -20,6 +20,9 @@ const respondWith = (send: Send) => async (event: Event) =>
       .on('error', reject)
       .end(bodyFor(event));
   });
+
+/** The result of `url.parse`, without its deprecation warning. */
+const parse = (url: string): UrlWithStringQuery => new (jest.requireActual('node:url').Url)().parse(url);
 
 const split = (url: string) => ({ hostname: parse(url).hostname, port: 443, path: parse(url).path, method });
 
@@ -70,6 +73,7 @@ test("a handler's other requests still use TLS", async () => {
 
 test('a handler with cfn-response may return its timer', async () => {
   const response = jest.requireActual('../../../local/cloudformation/assembly/inline/cfn-response.cjs');
+  jest.spyOn(console, 'log').mockImplementationOnce(() => {});
   const handler = (event: Event, context: unknown) =>
     setTimeout(() => response.send(event, context, response.SUCCESS, { Port: 1 }, 'id'));
 

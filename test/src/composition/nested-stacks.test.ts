@@ -29,6 +29,7 @@ import {
 import { getDefaultChild } from '../../support/default-child';
 import { aFunction } from '../deploy-task/support';
 import { aProvider, aStack, getResources, listCreatedBefore, removeTemporaryFolders, theOne } from '../support';
+import { addStackDependency } from '../../support/stack-dependency';
 
 afterAll(removeTemporaryFolders);
 
@@ -57,7 +58,7 @@ describe("a grant on a nested stack's queue forms no cycle", () => {
       'a task is before a stack that it depends on',
       (stack, nested) => {
         const sibling = new NestedStack(stack, 'Sibling');
-        nested.addDependency(sibling);
+        addStackDependency(nested, sibling);
         addMigration(stack, sibling);
       },
     ],

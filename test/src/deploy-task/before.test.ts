@@ -34,7 +34,7 @@ interface Scene {
 function aDeployer(stack: Stack, arn: string, passed?: iam.IRole): iam.Role {
   const deployer = new iam.Role(stack, 'Deployer', { assumedBy: new iam.AccountRootPrincipal() });
   const actions = ['ecs:UpdateService', 'lambda:UpdateFunctionCode'];
-  deployer.addToPolicy(new iam.PolicyStatement({ actions, resources: [arn] }));
+  deployer.addToPrincipalPolicy(new iam.PolicyStatement({ actions, resources: [arn] }));
   passed?.grantPassRole(deployer);
   return deployer;
 }

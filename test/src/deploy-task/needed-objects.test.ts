@@ -14,6 +14,7 @@ import {
   type DeployTaskProps,
 } from '../../../src';
 import { aFolder, aStack, getResources, listCreatedBefore, removeTemporaryFolders, theOne } from '../support';
+import { addStackDependency } from '../../support/stack-dependency';
 
 afterAll(removeTemporaryFolders);
 
@@ -166,7 +167,7 @@ test('an order between nested stacks causes a warning instead of a cycle', () =>
   const bucket = aBucket(stack, 'Bucket', true);
   const [jobs, readers] = [new NestedStack(stack, 'Jobs'), new NestedStack(stack, 'Readers')];
   const task = addBackup(jobs, bucket);
-  readers.addDependency(jobs);
+  addStackDependency(readers, jobs);
   const reader = new iam.Role(readers, 'Reader', { assumedBy: new iam.AccountRootPrincipal() });
   const resources = [bucket.bucketArn];
   bucket.addToResourcePolicy(new iam.PolicyStatement({ actions: ['s3:ListBucket'], principals: [reader], resources }));

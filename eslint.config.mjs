@@ -1,4 +1,4 @@
-/** The lint rules. Biome decides the layout, and oxlint has the rules that need types, in `check:types`. */
+/** The lint rules. Biome decides the layout, and oxlint has the rules that need types, in the task `oxlint`. */
 import typescript from '@typescript-eslint/eslint-plugin';
 import parser from '@typescript-eslint/parser';
 import imports from 'eslint-plugin-import';

@@ -33,11 +33,16 @@ function createProject(displayName, testMatch, ignoredFolders = []) {
 
 module.exports = {
   projects: [
-    createProject('unit', ['<rootDir>/test/**/*.test.ts', '!**/*.{integration,fuzz}.test.ts'], ['aws']),
+    // CONTRIBUTING.md has the table of where each project runs.
+    createProject('unit', ['<rootDir>/test/**/*.test.ts', '!**/*.{slow,integration,fuzz,nightly}.test.ts'], ['aws']),
+    // Suites that take over three seconds, although they run in Jest's own process.
+    createProject('slow', ['<rootDir>/test/**/*.slow.test.ts'], ['aws']),
     // Suites that wait for real time, or start many processes.
     createProject('integration', ['<rootDir>/test/**/*.integration.test.ts'], ['aws']),
     // Suites that play random lifecycles.
     createProject('fuzz', ['<rootDir>/test/**/*.fuzz.test.ts']),
+    // Slow suites whose failure would not mean a loss, a leak or a stuck stack.
+    createProject('nightly', ['<rootDir>/test/**/*.nightly.test.ts'], ['aws']),
     // These test the script of `test:aws`, and not the library, so the gate selects them only with `--all`.
     createProject('aws', ['<rootDir>/test/aws/**/*.test.ts']),
   ],

@@ -96,15 +96,7 @@ function addTypeCheck(project: awscdk.AwsCdkConstructLibrary): void {
     },
   });
 
-  project.addTask('check:types', {
-    description: 'Type-check every folder; no promise is forgotten, and no import forms a cycle',
-    steps: [
-      { exec: `${TSC} -p tsconfig.dev.json` },
-      {
-        exec: `oxlint --type-aware --import-plugin -A all -D import/no-cycle -D typescript/no-floating-promises -D typescript/return-await --ignore-pattern deployed .projenrc.ts projenrc ${FOLDERS.join(' ')}`,
-      },
-    ],
-  });
+  project.addTask('check:types', { description: 'Type-check every folder', exec: `${TSC} -p tsconfig.dev.json` });
 }
 
 function addDocgen(project: awscdk.AwsCdkConstructLibrary): void {

@@ -5,6 +5,10 @@ import { FOLDERS } from './build-tasks';
 export function configureLint(project: awscdk.AwsCdkConstructLibrary): void {
   addLinter(project);
   addFormatter(project);
+  project.addTask('lint', {
+    description: 'Run every linter of TypeScript and JavaScript. They need the build',
+    exec: 'node --import tsx scripts/build/beside.ts eslint check:format oxlint',
+  });
 }
 
 function addLinter(project: awscdk.AwsCdkConstructLibrary): void {
@@ -21,6 +25,10 @@ function addLinter(project: awscdk.AwsCdkConstructLibrary): void {
   project.addTask('eslint', {
     description: 'Lint every folder',
     steps: [{ exec: `eslint ${cache} .projenrc.ts projenrc ${FOLDERS.join(' ')}`, receiveArgs: true }],
+  });
+  project.addTask('oxlint', {
+    description: 'Check that no promise is forgotten, and that no import forms a cycle',
+    exec: `oxlint --type-aware --import-plugin -A all -D import/no-cycle -D typescript/no-floating-promises -D typescript/return-await --ignore-pattern deployed .projenrc.ts projenrc ${FOLDERS.join(' ')}`,
   });
 }
 

@@ -15,20 +15,17 @@ export function addTestTasks(project: awscdk.AwsCdkConstructLibrary): void {
 
 function addEverydayTests(project: awscdk.AwsCdkConstructLibrary): void {
   project.testTask.reset();
-  project.testTask.say('Compiles everything, checks types and style, then runs the unit tests');
+  project.testTask.say('Compiles everything, checks the types, then runs the quick tests');
   project.testTask.spawn(project.tasks.tryFind('build:all')!);
-  project.testTask.exec('node --import tsx scripts/build/beside.ts eslint check:format check:types');
+  project.testTask.spawn(project.tasks.tryFind('check:types')!);
   // `--selectProjects` takes a list, so it must not come last, where it would take a path for a project's name.
   project.testTask.exec('jest --selectProjects=unit --ci', { receiveArgs: true, env: OFFLINE });
   project.testTask.env('NODE_OPTIONS', ROOMY);
 
-  project.addTask('test:changed', {
-    description: 'Bundles, then runs the unit tests that import a file with uncommitted changes',
+  project.addTask('test:near', {
+    description: 'Compiles, then runs the suites that mirror the folders of the changed files',
     env: { NODE_OPTIONS: ROOMY },
-    steps: [
-      { spawn: 'bundle' },
-      { exec: 'jest --selectProjects=unit --ci --onlyChanged', receiveArgs: true, env: OFFLINE },
-    ],
+    steps: [{ spawn: 'build:all' }, { exec: 'node --import tsx scripts/check/near.ts', receiveArgs: true }],
   });
   project.addTask('test:watch', { description: 'Run jest in watch mode', exec: 'jest --watch' });
   project.addTask('test:update', {
@@ -37,13 +34,13 @@ function addEverydayTests(project: awscdk.AwsCdkConstructLibrary): void {
   });
 
   project.addTask('test:integration', {
-    description: 'The suites that wait for real time, start many processes, or play random lifecycles',
+    description: 'The tests that need only Node.js, and that npm test omits',
     env: { NODE_OPTIONS: ROOMY },
     steps: [
       { spawn: 'build:all' },
       {
         // They wait a third of their time, so there is one more worker than cores.
-        exec: 'scripts/check/plain-path.sh npx jest --ci --selectProjects=integration --selectProjects=fuzz --maxWorkers=$(node -p "String(os.availableParallelism() + 1)")',
+        exec: 'scripts/check/plain-path.sh npx jest --ci --ignoreProjects=unit --ignoreProjects=aws --maxWorkers=$(node -p "String(os.availableParallelism() + 1)")',
         receiveArgs: true,
         env: OFFLINE,
       },

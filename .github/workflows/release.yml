@@ -23,16 +23,16 @@ jobs:
         uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97
         with:
           python-version: "3.11"
-      - id: auto_a4e4946d
-        uses: actions/setup-java@v6.0.0
-        with:
-          distribution: temurin
-          java-version: "17"
       - id: auto_fb4ece8f
         uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e
         with:
           go-version: "1.26"
           cache: false
+      - id: auto_a4e4946d
+        uses: actions/setup-java@v6.0.0
+        with:
+          distribution: temurin
+          java-version: "17"
       - id: auto_b7e5f067
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends etcd-server
       - id: auto_e068557b

@@ -27,7 +27,7 @@ export function deferImports(folder: string): void {
 
 /**
  * The first access replaces the proxy with the module. So a module may only be read by member, and never be passed
- * whole, which test/package/bundle/deferred-imports.test.ts checks.
+ * whole, which test/package/bundle/deferred-imports.slow.test.ts checks.
  */
 function deferImport(statement: string, variable: string, load: string, specifier: string): string {
   if (isBuiltin(specifier) || PEERS.includes(specifier)) return statement;

@@ -108,7 +108,7 @@ function climbTo(...names) {
 }
 
 /**
- * Forbids the imports whose specifier matches one of the patterns. test/scripts/layout.test.ts proves that each rule
+ * Forbids the imports whose specifier matches one of the patterns. test/scripts/layout.slow.test.ts proves that each rule
  * fires.
  */
 function forbidImports(folder, patterns, message) {

@@ -3,7 +3,7 @@
  * built CLI deploys the tutorial's app against PostgreSQL, and then renames its user to a name that is taken. It needs
  * psql.
  *
- * test/docs/readme/readme.integration.test.ts makes the same deployment, and fails if the picture is outdated.
+ * test/docs/readme/readme.nightly.test.ts makes the same deployment, and fails if the picture is outdated.
  */
 import { strict as assert } from 'node:assert';
 import { execFileSync } from 'node:child_process';

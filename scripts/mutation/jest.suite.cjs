@@ -10,7 +10,7 @@ module.exports = createJestConfig({
     '<rootDir>/test/src/partitions.test.ts',
   ],
   testPathIgnorePatterns: [
-    '\\.(integration|fuzz)\\.test\\.ts$',
+    '\\.(integration|fuzz|nightly)\\.test\\.ts$',
     '/runtime/process/(channels|forgotten-await)\\.test\\.ts$',
     // These run the compiler, which sees no mutants.
     '/(contract/types|runtime/types/named-form)\\.test\\.ts$',

@@ -1,6 +1,6 @@
 /**
  * What happens to a stack's other resources when the endpoint does not emulate them.
- * test/emulators/ministack/custom-resources.e2e.ts uses a real emulator.
+ * test/emulators/ministack/custom-resources.nightly.e2e.ts uses a real emulator.
  */
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';

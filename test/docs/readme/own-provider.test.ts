@@ -1,4 +1,4 @@
-/** The construct of docs/providers/providers.md that brings its provider. readme.integration.test.ts compiles it. */
+/** The construct of docs/providers/providers.md that brings its provider. readme.nightly.test.ts compiles it. */
 import { Template } from 'aws-cdk-lib/assertions';
 import { transformSync } from 'esbuild';
 import * as z from 'zod';

@@ -1,6 +1,6 @@
 /**
  * Synthesizes each sample that holds statements for a stack's constructor, and prints its errors by file.
- * readme.integration.test.ts runs this in the project that has compiled them.
+ * readme.nightly.test.ts runs this in the project that has compiled them.
  */
 const { readdirSync, readFileSync } = require('node:fs');
 const { createRequire } = require('node:module');

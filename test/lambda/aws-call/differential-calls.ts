@@ -1,4 +1,4 @@
-/** Calls over every protocol and parameter type of the AWS SDK, for differential.test.ts. */
+/** Calls over every protocol and parameter type of the AWS SDK, for differential.slow.test.ts. */
 import { Aws } from 'aws-cdk-lib';
 import { PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 

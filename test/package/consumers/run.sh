@@ -3,7 +3,7 @@
 # own tool. For each app, it runs the app's tests, compares its assembly with the TypeScript app's, and deploys it with
 # LocalCloudFormation. The working folder is dist/consumers.
 #
-# Arguments: python, java or go. The default is all three.
+# Arguments: python, java or go. The default is all three. `python_types` runs only mypy, on the app and the module.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../../.." && pwd)
@@ -91,6 +91,14 @@ run_pytest() {
   add_results "$(grep -oE '[0-9]+ passed' <<<"$log" | grep -oE '[0-9]+' || echo 0)" "$(grep -oE '[0-9]+ (failed|error)' <<<"$log" | grep -oE '[0-9]+' | head -n 1 || echo 0)"
 }
 
+python_types() {
+  copy_app python
+  cd "$work/python"
+  python3 -m venv .venv
+  .venv/bin/pip install --quiet --disable-pip-version-check --no-compile --constraint <(grep -v '\[' requirements.txt) mypy pydantic pytest "$dist"/python/*.whl
+  run_pytest tests/test_tenants.py -k mypy
+}
+
 python() {
   copy_app python
   cd "$work/python"
@@ -166,7 +174,7 @@ go() {
   if (cd "$root" && npx tsx "$here/go-sample.ts" "$work/go/sample/build"); then add_results 1 0; else add_results 0 1; fi
 }
 
-typescript
+[ "$*" = python_types ] || typescript
 [ $# -gt 0 ] || set -- python java go
 for language in "$@"; do "$language"; done
 echo "$passed passed, $failed failed"

@@ -25,7 +25,7 @@ import { checkReach, Exceptions, Tally, watchRules } from '../../../support/tall
 const LIFECYCLES = Number(process.env.CALL_LIFECYCLES ?? 60);
 /** Together with `RARE`, this many lifecycles reach the planner's rules. */
 const REACHING_LIFECYCLES = 400;
-/** Only the stories of rules.test.ts reach these. */
+/** Only the stories of rules.slow.test.ts reach these. */
 const OUT_OF_REACH = [
   'nothing-to-compare',
   'overwritten-in-place',

@@ -1,5 +1,5 @@
 /** The tests of the handler again, against an S3 that does all that AWS documents. */
-import './handler.test';
+import './handler.slow.test';
 import { FakeS3 } from '../../../support/fakes/s3';
 import { ALL_FAULTS } from '../../../support/fakes/s3/faults';
 

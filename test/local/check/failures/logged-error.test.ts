@@ -1,4 +1,4 @@
-/** test/runtimes/python/check-file.test.ts reads the logs of a real Python handler. */
+/** test/runtimes/python/check-file.nightly.test.ts reads the logs of a real Python handler. */
 import type { CustomResourceRequest, LambdaContext } from '../../../../local';
 import { findLoggedError, onlyNamesLogs } from '../../../../local/check/failures/logged-error';
 import { createPlainHandler } from '../support/plain';

@@ -1,4 +1,4 @@
-/** How the check decides whether a thing is its own. harmless.test.ts plays whole checks against existing things. */
+/** How the check decides whether a thing is its own. harmless.slow.test.ts plays whole checks against existing things. */
 import { defineHandler, type PhysicalResourceRequest } from '../../../../lambda/runtime';
 import type { LambdaFunction } from '../../../../local';
 import { CommandFailure } from '../../../../local/check/observe/observe-command';

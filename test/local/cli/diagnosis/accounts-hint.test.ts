@@ -1,4 +1,4 @@
-/** test/emulators/ministack/causes.e2e.ts follows the advice. */
+/** test/emulators/ministack/causes.nightly.e2e.ts follows the advice. */
 import { join, resolve } from 'node:path';
 import { findAccountsHint } from '../../../../local/cli/diagnosis/accounts-hint';
 import { StackEvent } from '../../../../local/cloudformation/events/stack-event';

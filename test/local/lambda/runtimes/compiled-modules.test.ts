@@ -1,4 +1,4 @@
-/** Which compiled modules Lambda can load. test/runtimes/python/bundling.test.ts runs real ones. */
+/** Which compiled modules Lambda can load. test/runtimes/python/bundling.nightly.test.ts runs real ones. */
 import {
   canLoad,
   listCompiledModules,

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Checks the module for Python handlers: builds and installs its wheel, and runs Ruff, mypy and pytest. pytest runs
 # again on each other Python version of Lambda that the PATH or pyenv has. micromamba, if present, adds the newest.
+# ALL_PYTHONS=false omits those.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../../../.." && pwd)
@@ -41,7 +42,7 @@ packages=$("$venv/bin/python" -c 'import sysconfig; print(sysconfig.get_path("pu
 own=$("$venv/bin/python" -c 'import sys; print("%d.%d" % sys.version_info[:2])')
 pytest=(-m pytest --quiet -p no:cacheprovider -W error --rootdir "$here" "$here")
 for version in "${VERSIONS[@]}"; do
-  [ "$version" != "$own" ] || continue
+  [ "$version" != "$own" ] && [ "${ALL_PYTHONS:-true}" = true ] || continue
   if python=$(find_python "$version"); then
     echo "Python $version"
     PYTHON_LIFECYCLES=50 PYTHONPATH=$packages "$python" "${pytest[@]}" --assert=plain

@@ -1,5 +1,5 @@
 /**
- * `check` beside a local deployment. test/runtimes/python/check-terminal.test.ts answers its question on a terminal.
+ * `check` beside a local deployment. test/runtimes/python/check-terminal.nightly.test.ts answers its question on a terminal.
  */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

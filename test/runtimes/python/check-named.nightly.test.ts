@@ -1,4 +1,4 @@
-/** The twin of test/local/cli/commands/check/check-named.integration.test.ts. */
+/** The twin of test/local/cli/commands/check/check-named.nightly.test.ts. */
 import { mkdirSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { PYTHON } from './support';

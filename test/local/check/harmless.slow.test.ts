@@ -1,5 +1,5 @@
 /**
- * The check changes and deletes only what it has created. test/emulators/ministack/check.e2e.ts covers an emulator's
+ * The check changes and deletes only what it has created. test/emulators/ministack/check.nightly.e2e.ts covers an emulator's
  * resources.
  */
 import * as fc from 'fast-check';

@@ -1,4 +1,4 @@
-/** Checks Node.js files without an app. test/runtimes/python/check-file.test.ts checks those in Python. */
+/** Checks Node.js files without an app. test/runtimes/python/check-file.nightly.test.ts checks those in Python. */
 import { mkdirSync, mkdtempSync, readdirSync, symlinkSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Correct handlers of other shapes than those in planted-bugs.integration.test.ts. None of them may break a rule. */
+/** Correct handlers of other shapes than those in planted-bugs.nightly.test.ts. None of them may break a rule. */
 import { randomBytes, randomUUID } from 'node:crypto';
 import { createPlainHandler } from './support/plain';
 import { check } from './support/run';

@@ -1,4 +1,4 @@
-/** Checks a named handler in Node.js. test/runtimes/python/check-named.test.ts is the twin. */
+/** Checks a named handler in Node.js. test/runtimes/python/check-named.nightly.test.ts is the twin. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { RULE_NAMES } from '../../../../../local/check/model/rule-book';

@@ -1,5 +1,5 @@
 /**
- * `ProviderHandler.fromPython`, as far as it needs no Python. test/runtimes/python/bundling.test.ts installs packages.
+ * `ProviderHandler.fromPython`, as far as it needs no Python. test/runtimes/python/bundling.nightly.test.ts installs packages.
  */
 import * as fs from 'fs';
 import * as os from 'os';

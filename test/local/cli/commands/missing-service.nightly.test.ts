@@ -1,5 +1,5 @@
 /**
- * A call to a service or an action that the emulator lacks. `test/emulators/ministack/first-try.e2e.ts` has ministack's own
+ * A call to a service or an action that the emulator lacks. `test/emulators/ministack/first-try.nightly.e2e.ts` has ministack's own
  * response.
  */
 import { createServer } from 'node:http';

@@ -108,7 +108,7 @@ describe('with PostgreSQL', () => {
     expect((await client.query("SELECT FROM pg_database WHERE datname = 'billing'")).rowCount).toBe(1);
   });
 
-  // postgres-database.integration.test.ts checks the change that it rejects.
+  // postgres-database.nightly.test.ts checks the change that it rejects.
   test('postgres-database', async () => {
     const orders = { name: 'orders', locale: 'C' };
 

@@ -1,4 +1,4 @@
-/** Checks named handlers in this process. The CLI has cli/commands/check/check-named.integration.test.ts. */
+/** Checks named handlers in this process. The CLI has cli/commands/check/check-named.nightly.test.ts. */
 import { createRecordHandler, RECORDS, toKey, type Bug, type Records } from './support/named';
 import { check } from './support/run';
 import { defineNamedHandler } from '../../../lambda/runtime';

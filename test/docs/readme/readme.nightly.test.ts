@@ -1,7 +1,7 @@
 /**
  * Every code sample in README.md and docs/ compiles as printed, and those for a stack synthesize.
  * docs/start/getting-started.md and the unit tests of docs/test/unit-tests.md also run, as their reader would run them.
- * quick-start.integration.test.ts runs the README's.
+ * quick-start.nightly.test.ts runs the README's.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';

@@ -10,7 +10,7 @@ import { type HandlerJobOptions, Job, ProviderHandler } from 'cdk-custom-resourc
 
 const MORE_PACKAGES = join(__dirname, 'more-packages');
 
-/** The gate has only the packages in packages/, which are those of Knex. */
+/** `.ci/run --all` has only the packages in packages/, which are those of Knex. */
 const isKnex = (handler: string): boolean => handler.startsWith('Knex');
 
 export interface Project {

@@ -27,9 +27,9 @@ import {
   TypedCustomResource,
 } from '../../../src';
 import { getDefaultChild } from '../../support/default-child';
+import { addStackDependency } from '../../support/stack-dependency';
 import { aFunction } from '../deploy-task/support';
 import { aProvider, aStack, getResources, listCreatedBefore, removeTemporaryFolders, theOne } from '../support';
-import { addStackDependency } from '../../support/stack-dependency';
 
 afterAll(removeTemporaryFolders);
 

@@ -13,8 +13,8 @@ import {
   ObjectSource,
   type DeployTaskProps,
 } from '../../../src';
-import { aFolder, aStack, getResources, listCreatedBefore, removeTemporaryFolders, theOne } from '../support';
 import { addStackDependency } from '../../support/stack-dependency';
+import { aFolder, aStack, getResources, listCreatedBefore, removeTemporaryFolders, theOne } from '../support';
 
 afterAll(removeTemporaryFolders);
 

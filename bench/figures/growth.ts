@@ -2,6 +2,7 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, Stack } from 'aws-cdk-lib';
+import { maskCredentials, maskInOutput } from '../../lambda/shared/masked-output';
 import { ProviderHandler, ResourceProvider } from '../../src';
 import type { Figure, Measure } from '../support/figure';
 import { medians } from '../support/median';
@@ -19,7 +20,16 @@ export const measureGrowth: Measure = async ({ folder, runs }): Promise<readonly
   };
 
   const words = HARD_STRINGS.map(({ length }) => ''.padEnd(length, 'word '));
+  const [withPin, withoutPin] = [482_913, 482_914].map((pin) =>
+    JSON.stringify(Array.from({ length: MANY }, (_, id) => ({ name: `user${id}`, pin }))),
+  );
+  maskInOutput([482_913, ...Array.from({ length: 1_000 }, (_, id) => `password-${id}'"`)]);
+
   return [
+    await compare('CPU time to mask a line of 5 MB', 'in this process, with 1,001 secrets', {
+      'a numeric secret in each row': () => maskCredentials(withPin ?? ''),
+      'no secret': () => maskCredentials(withoutPin ?? ''),
+    }),
     await compare('CPU time to search a bundle of 21 MB', 'one provider in this process, without esbuild', {
       'long strings, empty lines and unclosed comments': () => bundle(folder, HARD_STRINGS),
       'plain words': () => bundle(folder, words),

@@ -10,8 +10,8 @@
  * | `console` in Lambda                 | `fs.writeSync`, to a descriptor of its own  |
  * | Lambda or Node.js, after a crash    | the invocation's result, or native code     |
  */
+import { FormIndex, type Occurrence, replaceOccurrences } from './form-index';
 import { listCredentialForms } from './secret-forms';
-import { RegisteredSecrets } from './secrets';
 import { parseJson, toRecord } from './values';
 
 type WriteSync = (fd: number, bytes: Uint8Array) => number;
@@ -19,15 +19,19 @@ type WriteSync = (fd: number, bytes: Uint8Array) => number;
 /** Lambda's header before each line: its type, its length and its time. See `writeFrame` in aws-lambda-ric. */
 const HEADER = { bytes: 16, typePrefix: 0xa55a00, lengthOffset: 4 };
 
-const credentials = new RegisteredSecrets();
+/** Matches the start of a line, a string of JSON, and what precedes a value. The last counts only after a string. */
+const JSON_TOKEN = /^[^"\n]+|"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|([:,[] ?)/gm;
+
+const credentials = new FormIndex();
 let isInstalled = false;
 
 /** Masks a secret until the process ends. Before its first secret, the process is left as it is. */
 export function maskInOutput(secret: unknown): void {
-  credentials.addForms(listCredentialForms(secret));
+  const forms = listCredentialForms(secret);
+  credentials.add(forms);
 
   // Outside Lambda, the process may belong to a test runner.
-  if (isInstalled || credentials.list().length === 0 || !process.env.AWS_LAMBDA_RUNTIME_API) return;
+  if (isInstalled || forms.length === 0 || !process.env.AWS_LAMBDA_RUNTIME_API) return;
   isInstalled = true;
   maskStreams();
   maskDescriptors();
@@ -36,24 +40,19 @@ export function maskInOutput(secret: unknown): void {
 
 /** Replaces the secrets of `maskInOutput`. A line of JSON stays valid. */
 export function maskCredentials(text: string): string {
-  const found = credentials.list().filter((form) => text.includes(form));
-  // Mask the longest value first, because a shorter one may be its prefix.
-  return found.sort((one, other) => other.length - one.length).reduce(replaceForm, text);
+  const found = credentials.find(text).filter((one) => !isPartOfNumber(text, one));
+  if (found.length === 0) return text;
+
+  const separators = [...text.matchAll(JSON_TOKEN)].filter(([, separator]) => separator !== undefined);
+  const values = new Set(separators.map((separator) => separator.index + separator[0].length));
+  const isJsonValue = ({ at, form }: Occurrence): boolean => values.has(at) && parseJson(form) !== undefined;
+  return replaceOccurrences(text, found, (one) => (isJsonValue(one) ? '"***"' : '***'));
 }
 
-function replaceForm(text: string, form: string): string {
-  if (parseJson(form) === undefined) return text.replaceAll(form, '***');
-
-  // A timestamp may contain the digits of a PIN.
-  const pattern = /^\d+$/.test(form) ? new RegExp(`(?<!\\d[.]?)${form}(?![.]?\\d)`, 'g') : form;
-  return text.replaceAll(pattern, (_, at: number) => (isJsonValueAt(text, at) ? '"***"' : '***'));
-}
-
-/** Whether a position follows a name or an element of JSON, outside any string. */
-function isJsonValueAt(text: string, at: number): boolean {
-  const before = text.slice(text.lastIndexOf('\n', at) + 1, at);
-  const outside = before.replace(/"[^"\\]*(?:\\.[^"\\]*)*"/g, '');
-  return outside !== before && !outside.includes('"') && /[:,[] ?$/.test(outside);
+/** A timestamp may contain the digits of a PIN. */
+function isPartOfNumber(text: string, { at, form }: Occurrence): boolean {
+  const [before, after] = [text.slice(Math.max(at - 2, 0), at), text.slice(at + form.length, at + form.length + 2)];
+  return /^\d+$/.test(form) && (/\d[.]?$/.test(before) || /^[.]?\d/.test(after));
 }
 
 /** Returns undefined if the chunk has no secret. */

@@ -3,7 +3,7 @@ import { stripUnreadable } from './reason';
 import { parseJson } from './values';
 
 /** Shorter secrets are not masked, because masking them would leave messages unreadable. */
-const MIN_SECRET_LENGTH = 4;
+export const MIN_SECRET_LENGTH = 4;
 
 /** `scheme://user:password@`. Drivers accept URLs that `new URL` rejects, such as those with several hosts. */
 const URL_PASSWORD = /^[\w+.:-]+:[/][/][^:/]*:(.+)@/s;
@@ -102,7 +102,9 @@ export function listMaskedForms(values: readonly string[]): readonly string[] {
   });
 
   const printed = [...new Set(forms)].flatMap(listPrintedForms);
-  return [...new Set(printed.filter(isLongEnough))];
+  // A reply of Secrets Manager has the secret in a string of JSON, which printing the reply escapes again.
+  const printedAgain = [...new Set(printed)].flatMap(listPrintedForms);
+  return [...new Set(printedAgain.filter(isLongEnough))];
 }
 
 /** `CREATE USER` takes no parameters, and the errors of Knex and other libraries quote the whole statement. */

@@ -1,4 +1,5 @@
 /** Masks secrets in logs and failure reasons: signed URLs in any encoding, and values that are known to be secret. */
+import { FormIndex, replaceOccurrences } from './form-index';
 import { SIGNED_URL } from './phrases';
 import { listSecretStrings } from './protocol/secret-outputs';
 import { listMaskedForms, listSecretParts } from './secret-forms';
@@ -26,44 +27,24 @@ export function maskSignedUrls(message: string): string {
 /** Longer strings are truncated, because a regular expression may overflow the stack on megabytes of input. */
 const MAX_MESSAGE_LENGTH = 65_536;
 
-/** A handler may generate a secret in every request, and masking takes longer with each. */
-const MAX_REGISTERED_FORMS = 8_000;
-
-/** Outlives an invocation, because a handler may fetch a secret once, and keep it in a variable of its module. */
+/** Outlives an invocation. */
 export class RegisteredSecrets {
-  readonly #forms = new Set<string>();
+  readonly forms = new FormIndex();
   /** The strings that make an output secret. */
-  #strings: readonly string[] = [];
+  readonly strings = new Set<string>();
 
   /** @param onAdd receives each secret, too */
   constructor(private readonly onAdd?: (secret: unknown) => void) {}
 
   add(secret: unknown): void {
-    this.addForms(listMaskedForms(listSecretParts(secret)));
-    this.#strings = [...new Set([...this.#strings, ...listSecretStrings(secret)])].slice(-MAX_REGISTERED_FORMS);
+    this.forms.add(listMaskedForms(listSecretParts(secret)));
+    for (const string of listSecretStrings(secret)) this.strings.add(string);
     this.onAdd?.(secret);
-  }
-
-  addForms(forms: readonly string[]): void {
-    for (const form of forms) {
-      // This moves a known form to the end, so the least recently registered one is dropped first.
-      this.#forms.delete(form);
-      this.#forms.add(form);
-    }
-    for (const form of this.list().slice(0, -MAX_REGISTERED_FORMS)) this.#forms.delete(form);
-  }
-
-  listStrings(): readonly string[] {
-    return this.#strings;
-  }
-
-  list(): readonly string[] {
-    return [...this.#forms];
   }
 }
 
 export class Secrets {
-  readonly #values = new Set<string>();
+  readonly #values = new FormIndex();
   readonly #names = new Set<string>();
   readonly #registered: RegisteredSecrets;
 
@@ -75,8 +56,6 @@ export class Secrets {
   /** Masks a secret in this invocation and in later ones. */
   register(secret: unknown): void {
     this.#registered.add(secret);
-    // Another invocation may displace it from the list.
-    this.addValues(listSecretParts(secret));
   }
 
   /** A message may contain the URL without its scheme, or URL-encoded. */
@@ -86,7 +65,7 @@ export class Secrets {
   }
 
   addValues(values: readonly unknown[]): void {
-    for (const form of listMaskedForms(values.map(String))) this.#values.add(form);
+    this.#values.add(listMaskedForms(values.map(String)));
   }
 
   /** Adds the names of secret outputs. The log masks fields with these names, even before the method returns them. */
@@ -96,7 +75,7 @@ export class Secrets {
 
   /** Lists the registered strings that make an output secret. */
   listStrings(): readonly string[] {
-    return this.#registered.listStrings();
+    return [...this.#registered.strings];
   }
 
   isSecretName(name: string): boolean {
@@ -104,10 +83,7 @@ export class Secrets {
   }
 
   mask(message: string): string {
-    let shown = message;
-    // Mask the longest value first, because a shorter one may be its prefix.
-    const values = [...this.#values, ...this.#registered.list()].sort((one, other) => other.length - one.length);
-    for (const value of values) shown = shown.replaceAll(value, '***');
+    const shown = replaceOccurrences(message, [...this.#values.find(message), ...this.#registered.forms.find(message)]);
     return maskSignedUrls(shown.slice(0, MAX_MESSAGE_LENGTH));
   }
 }

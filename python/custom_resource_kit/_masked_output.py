@@ -10,10 +10,11 @@ import json
 import logging
 import re
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Container, Iterable
 from typing import Any
 
-_JSON_STRING = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"')
+# Matches the start of a line, a string of JSON, and what precedes a value. The last counts only after a string.
+_JSON_TOKEN = re.compile(r'^[^"\n]+|"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|([:,[] *)', re.MULTILINE)
 
 
 @functools.cache
@@ -34,22 +35,40 @@ def mask_output(mask: Callable[[str], str]) -> None:
     logging.Handler.format = format_masked  # type: ignore[method-assign, assignment]
 
 
-def replace_form(text: str, form: str) -> str:
-    """Replaces one form of a secret. A line of JSON stays valid."""
+def replace_forms(text: str, found: Iterable[tuple[int, str]], json_values: Container[int] = ()) -> str:
+    """Forms that overlap get one mask, so that no part of either remains.
+
+    :param found: each form, after its position
+    :param json_values: where the mask of a number or an object needs quotes
+    """
+    pieces, end = [], 0
+    for at, form in sorted(found, key=lambda one: (one[0], -len(one[1]))):
+        if at >= end:
+            pieces += [text[end:at], '"***"' if at in json_values and _is_json(form) else "***"]
+        end = max(end, at + len(form))
+    return "".join([*pieces, text[end:]])
+
+
+def replace_credentials(text: str, found: Iterable[tuple[int, str]]) -> str:
+    """A line of JSON stays valid."""
+    whole = [(at, form) for at, form in found if not _is_part_of_number(text, at, form)]
+    if not whole:
+        return text
+    return replace_forms(text, whole, {token.end() for token in _JSON_TOKEN.finditer(text) if token[1]})
+
+
+def _is_part_of_number(text: str, at: int, form: str) -> bool:
+    """A timestamp may contain the digits of a PIN."""
+    before, after = text[max(at - 2, 0) : at], text[at + len(form) : at + len(form) + 2]
+    return bool(re.fullmatch(r"\d+", form) and (re.search(r"\d\.?\Z", before) or re.match(r"\.?\d", after)))
+
+
+def _is_json(form: str) -> bool:
     try:
         json.loads(form)
     except ValueError:
-        return text.replace(form, "***")
-
-    def replace(match: re.Match[str]) -> str:
-        before = text[text.rfind("\n", 0, match.start()) + 1 : match.start()]
-        outside = _JSON_STRING.sub("", before)
-        is_json_value = outside != before and '"' not in outside and outside.rstrip(" ").endswith((":", ",", "["))
-        return '"***"' if is_json_value else "***"
-
-    # A timestamp may contain the digits of a PIN.
-    pattern = rf"(?<!\d)(?<!\d\.){form}(?!\.?\d)" if form.isdecimal() else re.escape(form)
-    return re.sub(pattern, replace, text)
+        return False
+    return True
 
 
 def _mask_buffer(buffer: Any, mask: Callable[[str], str]) -> None:

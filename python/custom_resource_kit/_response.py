@@ -65,7 +65,7 @@ def build_success(event: Event, physical_id: str, result: Result, *, is_new: boo
         if missing := [name for name in omitted if not _is_optional(result.outputs, name)]:
             got = f"only {', '.join(data)}" if data else "no outputs"
             log.warning("The stack declares the outputs %s, but the handler returned %s.", ", ".join(missing), got)
-        response |= {"NoEcho": result.no_echo or has_secret_output(data, secret_strings), "Data": data}
+        response |= {"NoEcho": result.no_echo or has_secret_output(data, list(secret_strings)), "Data": data}
         if (size := count_json_bytes({**response, **copied})) > MAX_RESPONSE_BYTES:
             sizes = ", ".join(f"{name} ({count_json_bytes(value)})" for name, value in data.items())
             raise ResultError(

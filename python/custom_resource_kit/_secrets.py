@@ -12,13 +12,12 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 from urllib.parse import quote, quote_plus, unquote
 
-from ._masked_output import mask_output, replace_form
+from ._masked_output import mask_output, replace_credentials, replace_forms
 from ._secret_outputs import is_secret_name
 from ._types import is_model
 
 _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable.
 _MIN_UNIQUE_LENGTH = 16  # A string of this length is unlikely to be in a line by chance.
-_MAX_FORMS = 8000  # A handler may generate a secret in every request, and masking takes longer with each.
 _URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
 _DSN_PASSWORD = re.compile(
     r"(?:^|[\s;?&])(?:password|pwd) *= *(?:'((?:\\.|[^'\\])+)'|\{([^}]+)\}|(\S+))", re.IGNORECASE
@@ -32,10 +31,14 @@ _EXCERPT = re.compile(r"(LINE \d+: )(.*?)(?=$|LINE \d+: |(?<!\\)\\+n +\^)", re.M
 _EXCERPT_IN_JSON = re.compile(r'(LINE \d+: )((?:[^"\\\n]|\\.)*?)(?="|LINE \d+: |\\+n +\^)')
 _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n", "\r": r"\r"})
 
-# They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
+# None is forgotten, because a handler may fetch a secret once, and keep it in a variable of its module.
 # The value is whether the form is a credential, which is also masked in the lines of other loggers.
 _forms: dict[str, bool] = {}
-secret_strings: list[str] = []
+# The lengths of the forms, by their first characters. So one pass over a text finds any number of secrets.
+_lengths: dict[str, set[int]] = {}
+# Those characters. A regular expression rules out most positions far faster than a loop. It needs at least one.
+_initials = {"\0"}
+secret_strings: set[str] = set()
 """The strings that make an output secret."""
 
 
@@ -43,10 +46,10 @@ def register_secret(secret: object) -> None:
     for part, name in _list_parts(secret, None, ()):
         is_credential = _is_credential(part, name)
         for form in _list_forms(part):
-            _forms[form] = _forms.pop(form, False) or is_credential
-    for form in list(_forms)[:-_MAX_FORMS]:
-        del _forms[form]
-    secret_strings[:] = list(dict.fromkeys(secret_strings + list_secret_strings(secret)))[-_MAX_FORMS:]
+            _forms[form] = _forms.get(form, False) or is_credential
+            _lengths.setdefault(form[:_MIN_SECRET_LENGTH], set()).add(len(form))
+            _initials.update(form[:_MIN_SECRET_LENGTH])
+    secret_strings.update(list_secret_strings(secret))
 
     # Outside Lambda, the process may belong to a test runner.
     if _forms and os.environ.get("AWS_LAMBDA_RUNTIME_API"):
@@ -54,23 +57,24 @@ def register_secret(secret: object) -> None:
 
 
 def mask_secrets(text: str) -> str:
-    text = _EXCERPT.sub(lambda match: _mask_excerpt(match, list(_forms)), text)
-
-    # The longest comes first, because a shorter one may be a part of it.
-    for form in sorted(_forms, key=len, reverse=True):
-        text = text.replace(form, "***")
-    return text
+    text = _EXCERPT.sub(lambda match: _mask_excerpt(match, only_credentials=False), text)
+    return replace_forms(text, _find_forms(text))
 
 
 def _mask_credentials(text: str) -> str:
-    # Another thread may register a secret meanwhile.
-    forms = [form for form, is_credential in _forms.copy().items() if is_credential]
     excerpt = _EXCERPT_IN_JSON if text.startswith('{"') else _EXCERPT
-    text = excerpt.sub(lambda match: _mask_excerpt(match, forms), text)
+    text = excerpt.sub(lambda match: _mask_excerpt(match, only_credentials=True), text)
+    return replace_credentials(text, ((at, form) for at, form in _find_forms(text) if _forms[form]))
 
-    for form in sorted((form for form in forms if form in text), key=len, reverse=True):
-        text = replace_form(text, form)
-    return text
+
+def _find_forms(text: str) -> Iterator[tuple[int, str]]:
+    initial = f"[{re.escape(''.join(_initials))}]"
+    for match in re.finditer(f"{initial}(?={initial * (_MIN_SECRET_LENGTH - 1)})", text):
+        at = match.start()
+        # Another thread may register a secret meanwhile.
+        for length in tuple(_lengths.get(text[at : at + _MIN_SECRET_LENGTH], ())):
+            if (form := text[at : at + length]) in _forms:
+                yield at, form
 
 
 def _is_credential(part: str, name: str | None) -> bool:
@@ -80,12 +84,13 @@ def _is_credential(part: str, name: str | None) -> bool:
     return bool(_SECRET_NAME.search(name)) and part not in ("true", "false", "null")
 
 
-def _mask_excerpt(match: re.Match[str], forms: list[str]) -> str:
+def _mask_excerpt(match: re.Match[str], *, only_credentials: bool) -> str:
     """libpq shortens the statement around a syntax error, so it may show only the start or the end of a secret."""
     label, excerpt = match.groups()
     if "..." not in excerpt:
         return match[0]
 
+    forms = [form for form, is_credential in _forms.copy().items() if is_credential or not only_credentials]
     ends = [end for form in forms for end in (form[:_MIN_SECRET_LENGTH], form[-_MIN_SECRET_LENGTH:])]
     has_secret = any(end in excerpt for end in ends)
     return f"{label}***" if has_secret else match[0]
@@ -97,9 +102,11 @@ def _list_forms(part: str) -> list[str]:
 
     encoded = part.encode(errors="replace")
     in_urls = (quote(encoded), quote(encoded, safe=""), quote_plus(encoded))
-    in_code = {form for literal in _list_sql_forms(part) for form in _list_printed_forms(literal)}
+    printed = {form for literal in _list_sql_forms(part) for form in _list_printed_forms(literal)}
+    # A reply of Secrets Manager has the secret in a string of JSON, which printing the reply escapes again.
+    in_code = {form for once in printed for form in _list_printed_forms(once)}
     # A logger of JSON escapes what `repr` or an error has escaped already.
-    in_json = {json.dumps(form, ensure_ascii=is_ascii)[1:-1] for form in in_code for is_ascii in (True, False)}
+    in_json = {escaped for form in in_code for escaped in _list_json_forms(form)}
     return [part, part.strip(), *in_urls, *in_code, *in_json]
 
 
@@ -122,9 +129,13 @@ def _list_sql_forms(value: str) -> set[str]:
 
 def _list_printed_forms(value: str) -> Iterator[str]:
     encoded = value.encode(errors="replace")
-    yield from (value, json.dumps(value)[1:-1], repr(value)[1:-1], repr(encoded)[2:-1])
+    yield from (value, *_list_json_forms(value), repr(value)[1:-1], repr(encoded)[2:-1])
     # repr escapes a single quote only if the surrounding string has a double quote.
     yield from (repr(value + '"')[1:-2], repr(encoded + b'"')[2:-2])
+
+
+def _list_json_forms(value: str) -> list[str]:
+    return [json.dumps(value, ensure_ascii=is_ascii)[1:-1] for is_ascii in (True, False)]
 
 
 def _list_parts(secret: object, name: str | None, parents: tuple[int, ...]) -> Iterator[tuple[str, str | None]]:

@@ -28,6 +28,21 @@ test.each([
   expect(maskCredentials(line)).toBe(shown);
 });
 
+test('the first secret stays masked after hundreds of others', () => {
+  maskInOutput('oak-first');
+  for (let index = 0; index < 700; index += 1) maskInOutput(`p${index} 'a"b\\c?d/e+f%g&h`);
+
+  expect(maskCredentials('as oak-first')).toBe('as ***');
+});
+
+// With a pass over the line for each match, this would take many minutes. The benchmark `growth` times it.
+test('every PIN in a line of megabytes is masked, and the line stays JSON', () => {
+  const listRows = (pin: unknown) => Array.from({ length: 100_000 }, () => ({ name: 'ann', pin }));
+  maskInOutput(482_913);
+
+  expect(maskCredentials(JSON.stringify(listRows(482_913))) === JSON.stringify(listRows('***'))).toBe(true);
+});
+
 test('outside Lambda, the streams stay as they are', () => {
   const { write } = process.stdout;
 

@@ -28,6 +28,9 @@ const PRINTERS: readonly Quote[] = [
   (sql) => inspect({ sql }),
   // With every kind of quote in a string, `inspect` must escape one of them.
   (sql) => inspect({ sql: `\`a\` "b" ${sql}` }),
+  // A reply that holds a string of JSON.
+  (sql) => inspect({ SecretString: JSON.stringify({ sql }) }),
+  (sql) => JSON.stringify({ SecretString: JSON.stringify({ sql }) }),
 ];
 
 test.each(Object.entries(QUOTINGS))('a password in %s is masked, also in JSON and inspect', (_name, quote) => {

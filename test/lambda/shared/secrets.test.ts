@@ -41,6 +41,10 @@ test('known secrets are masked, except very short ones', () => {
   expect(hide('password hunter2, port 12', ['hunter2', '12', ''])).toBe('password ***, port 12');
 });
 
+test('of two secrets that overlap, no part remains', () => {
+  expect(hide('<walnut-ferry-7310> ferry-7310ferry-7310', ['walnut-fer', 'ferry-7310'])).toBe('<***> ******');
+});
+
 test('a known URL without a signature is masked in every form', () => {
   const url = 'http://localhost:3000/response/1';
   const secrets = new Secrets();

@@ -1,6 +1,5 @@
 /** The request's `mask`. */
 import { defineHandler } from '../../../../lambda/runtime';
-import { RegisteredSecrets } from '../../../../lambda/shared/secrets';
 import { LocalResource } from '../../../../local';
 
 const PASSWORD = `p@ss w/rd"(é)~'!`;
@@ -68,12 +67,16 @@ test('a secret that the module has cached stays masked in a later invocation', a
   expect((await new LocalResource(handler).create()).reason).toContain('<***>');
 });
 
-test('a process remembers a limited number of secrets, and keeps those that are registered again', () => {
-  const secrets = new RegisteredSecrets();
-  const generate = (prefix: string) => Array.from({ length: 6_000 }, (_, index) => `${prefix}-${index}`);
+test('a cached secret stays masked after hundreds of others, in its own invocation and in the next', async () => {
+  let cached: string | undefined;
+  const handler = defineHandler({
+    apply: ({ mask }) => {
+      cached ??= mask(PASSWORD);
+      for (let index = 0; index < 700; index += 1) mask(`p${index} 'a"b\\c?d/e+f%g&h`);
+      throw new Error(`<${cached}>`);
+    },
+  });
 
-  for (const secret of ['once', 'again', generate('old'), 'again', generate('new')]) secrets.add(secret);
-
-  expect(secrets.list()).toContain('again');
-  expect(secrets.list()).not.toContain('once');
+  expect((await new LocalResource(handler).create()).reason).toContain('<***>');
+  expect((await new LocalResource(handler).create()).reason).toContain('<***>');
 });

@@ -11,3 +11,4 @@ def forget_secrets() -> Iterator[None]:
     """A process keeps its secrets, so one test's would mask words in the reasons of the next."""
     yield
     _secrets._forms.clear()
+    _secrets.secret_strings.clear()

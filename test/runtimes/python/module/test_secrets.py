@@ -35,6 +35,10 @@ def assert_masked(write: Callable[[str], str]) -> None:
             repr(statement),
             repr(f'"a" {statement}'),
             repr(statement.encode()),
+            # A reply that holds a string of JSON.
+            repr({"SecretString": json.dumps(statement)}),
+            repr({"SecretString": json.dumps(statement, ensure_ascii=False)}),
+            json.dumps({"SecretString": json.dumps(statement)}),
         ]
 
         assert MARK not in mask_secrets("\n".join(printed)), password
@@ -173,6 +177,20 @@ def test_other_loggers_lose_only_credentials(
     register_secret(secret)
 
     assert _mask_credentials(line) == shown
+
+
+def test_every_pin_in_a_line_of_megabytes_is_masked_and_the_line_stays_json() -> None:
+    """With a pass over the line for each match, this would take many minutes."""
+    pin, masked = (json.dumps([{"name": f"user{n}", "pin": value} for n in range(50_000)]) for value in (482913, "***"))
+    register_secret(482913)
+
+    assert (_mask_credentials(pin) == masked) is True
+
+
+def test_of_two_secrets_that_overlap_no_part_remains() -> None:
+    register_secret(["walnut-fer", "ferry-7310"])
+
+    assert mask_secrets("<walnut-ferry-7310> ferry-7310ferry-7310") == "<***> ******"
 
 
 def test_a_secret_may_contain_itself_and_a_client() -> None:

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from custom_resource_kit import Handler, Request, Result, _secrets, _wire
+from custom_resource_kit import Handler, Request, Result, _wire
 from custom_resource_kit._denied import _may_be_allowed_later
 from custom_resource_kit._event import parse_event
 from custom_resource_kit._failure import RequestError
@@ -115,8 +115,6 @@ def test_the_id_from_update_is_kept_or_taken_alike(vector: dict[str, Any]) -> No
 
 @pytest.mark.parametrize("row", VECTORS["secretOutputs"])
 def test_the_same_outputs_are_secret(row: dict[str, Any]) -> None:
-    # Other tests have masked other strings.
-    _secrets.secret_strings.clear()
     handler = Handler()
 
     @handler.apply

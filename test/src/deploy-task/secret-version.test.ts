@@ -41,6 +41,29 @@ test.each<[string, (stack: Stack) => string]>([
   expect(version).not.toMatch(/SecretAccessKey|password/);
 });
 
+describe.each<[string, (stack: Stack) => string]>([
+  ['secret attribute', (stack) => aSecret(new Construct(stack, 'Admin'))],
+  ['NoEcho parameter', (stack) => new CfnParameter(stack, 'Pin', { noEcho: true }).valueAsString],
+])("a parent's %s", (_, getSecret) => {
+  const derive = (stack: Stack, nested: Stack): string =>
+    new CfnAccessKey(nested, 'Derived', { userName: getSecret(stack) }).attrSecretAccessKey;
+
+  test.each<[string, (stack: Stack, nested: Stack) => [Stack, string]]>([
+    ['a nested task', (stack, nested) => [nested, `${getSecret(stack)} ${aSecret(stack)}`]],
+    ['a nested task, through another secret', (stack, nested) => [nested, derive(stack, nested)]],
+    ["the parent's task, through a nested secret", (stack, nested) => [stack, derive(stack, nested)]],
+  ])('is not in the version of %s', (_name, declare) => {
+    const stack = aStack();
+    const [scope, KEY] = declare(stack, new NestedStack(stack, 'Inner'));
+    new DeployTask(scope, 'Task', { job: Job.lambdaFunction(aFunction(scope, 'Fn', { environment: { KEY } })) });
+
+    const version = JSON.stringify(theTask(scope)[1].version);
+
+    expect(version).toContain('<secret>');
+    expect(version).not.toMatch(/SecretAccessKey|Pin/);
+  });
+});
+
 test("a container's secret is replaced, too", () => {
   const stack = aStack();
   const task = aFargateTask(stack);

@@ -8,7 +8,7 @@
 import { CfnParameter, CfnResource, Fn, Reference, Stack, Token } from 'aws-cdk-lib';
 import { toMembers } from '../../../contract/values';
 import { findRootStack } from '../../../private/dependencies';
-import { isNoEchoParameter, isSecretAttribute } from '../../../private/secret-attributes';
+import { isNoEchoParameter, isSecret, isSecretAttribute } from '../../../private/secret-attributes';
 import {
   findReferences,
   findResourceReferences,
@@ -36,7 +36,7 @@ export function hideSecrets(expression: unknown, consumer: Stack): unknown {
     return { 'Fn::If': [condition, ...branches.map((branch) => hideSecrets(branch, consumer))] };
   }
 
-  const { sources, inputs } = traceSecrets(found);
+  const { sources, inputs } = traceSecrets(found, consumer);
   const definitions = [Token.asString(expression), ...sources].map((part) => describeDefinition(part, consumer));
   const digest = sha256(canonicalJson(definitions)).slice(0, DIGEST_LENGTH);
   const values = inputs.flatMap((input) => copyValue(input, consumer) ?? []);
@@ -44,9 +44,12 @@ export function hideSecrets(expression: unknown, consumer: Stack): unknown {
 }
 
 /** Lists the resources that have the secrets, and every reference on the way. A secret may derive from another. */
-function traceSecrets(start: readonly FoundReference[]): { sources: CfnResource[]; inputs: FoundReference[] } {
+function traceSecrets(
+  start: readonly FoundReference[],
+  consumer: Stack,
+): { sources: CfnResource[]; inputs: FoundReference[] } {
   const sources: CfnResource[] = [];
-  const inputs = sortDistinct(start);
+  const inputs = sortDistinct(omitPassedSecrets(start, consumer));
 
   // The loop also visits the references that it adds.
   for (const { reference, element } of inputs) {
@@ -57,9 +60,20 @@ function traceSecrets(start: readonly FoundReference[]): { sources: CfnResource[
 
     sources.push(element);
     const own = findResourceReferences(element, []).filter(({ path }) => !path.includes('ServiceToken'));
-    inputs.push(...sortDistinct(own));
+    inputs.push(...sortDistinct(omitPassedSecrets(own, consumer)));
   }
   return { sources, inputs };
+}
+
+/**
+ * A nested stack receives a value in a parameter that the CDK generates, whose reference follows the original one. Such
+ * a parameter does not show that it is secret, and no other stack can read it.
+ */
+function omitPassedSecrets(found: readonly FoundReference[], consumer: Stack): FoundReference[] {
+  return found.filter(({ element }, index) => {
+    const original = element.node.id.startsWith('reference-to-') ? found[index - 1] : undefined;
+    return original === undefined || (element.stack === consumer && !isSecret(original.reference));
+  });
 }
 
 /** Sorts by logical ID, because the order and number of findings depend on aws-cdk-lib, and on the app's language. */

@@ -2,7 +2,7 @@
  * Finds the code that a job runs in the app's templates: its function, project or state machine, and whatever a state
  * machine starts. Reading the templates also covers L1 constructs, and ARNs that the app has imported again.
  */
-import { CfnResource, Lazy, Stack } from 'aws-cdk-lib';
+import { CfnElement, CfnResource, Lazy, Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as ecs from 'aws-cdk-lib/aws-ecs';
 import * as iam from 'aws-cdk-lib/aws-iam';
@@ -10,8 +10,10 @@ import * as logs from 'aws-cdk-lib/aws-logs';
 import { IConstruct } from 'constructs';
 import { Needs } from './bound-job';
 import { listDependencies } from '../../private/dependencies';
-import { findReferencedResources } from '../../private/template-graph';
+import { isNoEchoParameter } from '../../private/secret-attributes';
+import { findReferencedResources, findResourceReferences } from '../../private/template-graph';
 import { hashProperties } from '../../provider/private/function/hash';
+import { SentJob } from '../../wire/deploy-task';
 
 const FUNCTION = 'AWS::Lambda::Function';
 const STATE_MACHINE = 'AWS::StepFunctions::StateMachine';
@@ -60,8 +62,23 @@ export function listInvokedFunctions(scope: IConstruct, arn: string): string[] {
     .map((part) => part.getAtt('Arn').toString());
 }
 
+export function findPartsOfJob(scope: IConstruct, job: SentJob): CfnResource[] {
+  if (job.kind === 'execution') return findParts(scope, job.functionArn ?? job.stateMachineArn);
+  return findParts(scope, job.kind === 'build' ? job.projectName : job.taskDefinition);
+}
+
+/** Finds the `NoEcho` parameters in a job's code and environment. Its version cannot have their values. */
+export function findSecretParameters(scope: IConstruct, job: SentJob): CfnElement[] {
+  return findPartsOfJob(scope, job).flatMap((part) => {
+    // A path has the names of the L1 construct, or those of an override.
+    const inCode = new RegExp(`/Properties/(?:${CODE[part.cfnResourceType]?.join('|')})/`, 'i');
+    const found = findResourceReferences(part, []).filter(({ path }) => inCode.test(`${path.join('/')}/`));
+    return found.map(({ element }) => element).filter(isNoEchoParameter);
+  });
+}
+
 /** Returns the resources that hold the code of the job with this name or ARN. */
-export function findParts(scope: IConstruct, arn: string): CfnResource[] {
+function findParts(scope: IConstruct, arn: string): CfnResource[] {
   return findStarted(scope, arn).filter(({ cfnResourceType }) => cfnResourceType in CODE);
 }
 

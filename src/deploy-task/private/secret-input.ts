@@ -1,8 +1,10 @@
-/** Rejects a secret in the properties of a task, because Step Functions stores its requests for 90 days. */
+/** Rejects the secrets that a task cannot have, because Step Functions stores its requests for 90 days. */
 import { Construct } from 'constructs';
+import { findSecretParameters } from './parts';
 import { spellName } from '../../private/checks';
 import { findSecrets } from '../../private/secret-attributes';
 import { addWarning } from '../../private/warnings';
+import { SentJob } from '../../wire/deploy-task';
 
 /** @param inputs by the name of their prop */
 export function warnOfSecretInput(task: Construct, inputs: Readonly<Record<string, unknown>>): void {
@@ -17,5 +19,17 @@ export function warnOfSecretInput(task: Construct, inputs: Readonly<Record<strin
           'If the task is deployed, rotate the secret afterwards.',
       );
     }
+  }
+}
+
+/** For a job that runs when its version changes. */
+export function warnOfSecretParameters(task: Construct, job: SentJob): void {
+  for (const { node } of new Set(findSecretParameters(task, job))) {
+    addWarning(
+      task,
+      'codeChangeNotDetected',
+      `The job depends on the NoEcho parameter ${node.path}, but a new value does not run it. Add a number to ` +
+        `${spellName('rerunOn')}, increase it with each new value, and then acknowledge this. Adding it runs the job.`,
+    );
   }
 }

@@ -1,4 +1,4 @@
-/** The files and folders that often hold secrets, for a function's `files` and for a `BucketFolder`. */
+/** The files and folders that often hold secrets, for a function's code and for a `BucketFolder`. */
 import * as path from 'path';
 
 const SECRET_NAMES = [

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
-import { aPackage, bundle, listWarnings } from './support';
-import { DeployTask, EntryHandlerOptions, Job, ProviderHandler } from '../../../src';
+import { aPackage, bundle, findStaged, listWarnings, returning } from './support';
+import { DeployTask, EntryHandlerOptions, Job, ProviderHandler, ResourceProvider } from '../../../src';
 import { aFolder, aStack, removeTemporaryFolders, ROOT, temporaryFolder, theOne } from '../support';
 
 afterAll(removeTemporaryFolders);
@@ -105,7 +105,7 @@ test('CRLF in a provider causes a warning only for scripts', () => {
 test('a folder that often holds secrets is reported once', () => {
   const folder = aFolder({ ...HANDLER, 'db/.aws/config': '', 'db/.aws/credentials': '' });
 
-  expect(listWarnings(bundle(folder, { files: ['db'] }))).toEqual([expect.stringContaining('files includes db/.aws,')]);
+  expect(listWarnings(bundle(folder, { files: ['db'] }))).toEqual([expect.stringContaining('code includes db/.aws,')]);
 });
 
 test('files that often hold secrets cause a warning, until only the others are listed', () => {
@@ -114,7 +114,49 @@ test('files that often hold secrets cause a warning, until only the others are l
   const folder = aFolder({ ...HANDLER, ...Object.fromEntries([...secret, ...others].map((name) => [name, ''])) });
 
   expect(listWarnings(bundle(folder, { files: ['db'] }))).toEqual(
-    secret.map((name) => expect.stringContaining(`files includes ${name}, which often holds secrets`)),
+    secret.map((name) => expect.stringContaining(`code includes ${name}, which often holds secrets`)),
   );
   expect(listWarnings(bundle(folder, { files: others }))).toEqual([]);
+});
+
+describe('a package in nodeModules', () => {
+  const HIDDEN = { '.env': '', '.npmrc': '', '.aws/credentials': '' };
+  const JOB = { 'handler.ts': returning('@shop/db') };
+  const options = { nodeModules: ['@shop/db'] };
+
+  function aWorkspace(files: Record<string, string>): string {
+    const folder = aFolder(JOB);
+    const linked = aFolder({ 'package.json': '{ "version": "1.0.0" }', 'index.js': '', ...files });
+    fs.mkdirSync(path.join(folder, 'node_modules/@shop'), { recursive: true });
+    fs.symlinkSync(linked, path.join(folder, 'node_modules/@shop/db'));
+    return folder;
+  }
+
+  test('of the workspace is reported for such files, until they are moved or the package is bundled', () => {
+    expect(listWarnings(bundle(aWorkspace(HIDDEN), options))).toEqual(
+      ['.aws', '.env', '.npmrc'].map((name) => expect.stringContaining(`code includes node_modules/@shop/db/${name},`)),
+    );
+    expect(listWarnings(bundle(aWorkspace({}), options))).toEqual([]);
+
+    const bundled = bundle(aWorkspace(HIDDEN));
+    expect([listWarnings(bundled), fs.readdirSync(findStaged(bundled))]).toEqual([[], ['index.js', 'index.js.map']]);
+  });
+
+  test('from a registry stays whole, without a finding', () => {
+    const provider = bundle(aFolder({ ...JOB, ...aPackage('@shop/db', {}, { 'index.js': '', ...HIDDEN }) }), options);
+
+    expect(listWarnings(provider)).toEqual([]);
+    expect(fs.readdirSync(path.join(findStaged(provider), 'node_modules/@shop/db'))).toContain('.env');
+  });
+});
+
+test("a private key in a Python function's folder is reported, until it is excluded", () => {
+  const entry = path.join(aFolder({ 'index.py': 'def handler(event, context): pass', 'keys/id_rsa': '' }), 'index.py');
+  const addProvider = (exclude: string[]) =>
+    new ResourceProvider(aStack(), 'Provider', { handler: ProviderHandler.fromPython(entry, { exclude }) });
+
+  expect(listWarnings(addProvider([]))).toEqual([expect.stringMatching(/includes keys\/id_rsa,.*Add it to exclude/)]);
+
+  const excluded = addProvider(['keys/id_rsa']);
+  expect([listWarnings(excluded), fs.existsSync(path.join(findStaged(excluded), 'keys'))]).toEqual([[], false]);
 });

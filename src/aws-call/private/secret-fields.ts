@@ -10,7 +10,7 @@ const endingWith = (...names: readonly string[]): RegExp => new RegExp(`(?:${nam
 const SECRET_NAME = endingWith(
   'Password|Passphrase|Token|Plaintext',
   'Secret(?:AccessKey|Binary|Code|Key|String|Value)?',
-  '(?:Api|Auth|Stream)Key|PrivateKey\\w*|KeyMaterial',
+  '(?:Api|Auth|Stream)Key|PrivateKey\\w*(?<!Arn|Id|Name)|KeyMaterial',
   'ActivationCode|Base32StringSeed|BasicAuthCredentials|CustomerGatewayConfiguration',
   '(?:Connection|Database)Ur[il]|ConnectionString',
 );

@@ -3,7 +3,8 @@ import { Annotations, type App, NestedStack, Stack, Stage } from 'aws-cdk-lib';
 import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 import { Construct } from 'constructs';
 import { type Declare, ENV, HARMLESS, SECRET_FIELDS, WRONG } from './apps';
-import { AwsCall, BucketFolder } from '../../../src';
+import { AwsCall, BucketFolder, DeployTask, Job, OutputType } from '../../../src';
+import { aFunction } from '../deploy-task/support';
 import { anApp, removeTemporaryFolders } from '../support';
 
 afterAll(removeTemporaryFolders);
@@ -103,6 +104,21 @@ test('a locked construct gets its error, too', () => {
 
 test.each(SECRET_FIELDS)('%s counts as an unmasked secret', (_, declare) => {
   expect(synth(declare).errors).toEqual([expect.stringContaining(`${PREFIX}unmaskedOutput`)]);
+});
+
+test.each([
+  ['privateKey', 1],
+  ['privateKeyPem', 1],
+  ['privateKeySecretArn', 0],
+  ['private_key_id', 0],
+  ['PrivateKeyName', 0],
+])("a job's output %s has %d errors", (name, count) => {
+  const { errors } = synth((stack) => {
+    const job = Job.lambdaFunction(aFunction(stack));
+    new DeployTask(stack, 'Task', { job, outputs: { [name]: OutputType.STRING } }).getAttString(name);
+  });
+
+  expect(errors).toHaveLength(count);
 });
 
 test('a deployed call with secret outputs is not told to add identity, whose Update would rotate its key', () => {

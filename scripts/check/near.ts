@@ -12,7 +12,7 @@ const PYTHON_MODULE = 'test/runtimes/python/module/';
 const MIRRORS: readonly (readonly [RegExp, string])[] = [
   [/^test\//, 'test/'],
   [/^python\/.*/, PYTHON_MODULE],
-  [/^(?:docs\/.*|.*\.md)$/, 'test/docs/readme/'],
+  [/^(?:docs\/.*|.*\.md)$/, 'test/docs/'],
   [/^(?:\.ci|projenrc)\/.*/, 'test/scripts/'],
   [/^(src|lambda|local|examples|scripts)\//, 'test/$1/'],
 ];

@@ -5,7 +5,7 @@
  * | the provider                                              | marks                                             |
  * |-----------------------------------------------------------|---------------------------------------------------|
  * | has a handler that can repeat its outputs                 | every resource                                    |
- * | has one that cannot, or Node.js code that was not loaded  | the resources without outputs, which lose nothing |
+ * | has one that may not, or other Node.js code               | the resources without outputs, which lose nothing |
  * | is a relay with a front, which no earlier version had     | every resource                                    |
  * | serves `AwsCall` and `DeployTask`                         | all but those whose outputs need another call     |
  * | serves the resources for S3, whose errors show no content | none                                              |
@@ -23,17 +23,27 @@ export interface Receiver {
   readonly outputs?: object;
 }
 
-export type MarkRule = (resource: Receiver) => boolean;
+/** What an Update that changes none of the author's properties does to the outputs of a Node.js handler. */
+export type OutputsInUpdate = 'kept' | 'erased' | 'unknown';
+
+export interface MarkRule {
+  (resource: Receiver): boolean;
+  /** Only the rule of a user's Node.js provider has it. */
+  readonly outputs?: OutputsInUpdate;
+}
 
 export const ALWAYS: MarkRule = () => true;
 export const NEVER: MarkRule = () => false;
-export const WITHOUT_OUTPUTS: MarkRule = ({ outputs = {} }) => Object.keys(outputs).length === 0;
 
 export function setMarkRule(provider: IConstruct, rule: MarkRule): void {
   Reflect.set(provider, MARK_RULE, rule);
 }
 
-export function marksSecrets(provider: IConstruct, resource: Receiver): boolean {
-  const rule: unknown = Reflect.get(provider, MARK_RULE);
-  return typeof rule === 'function' && rule(resource) === true;
+export function setMarkRuleForNode(provider: IConstruct, outputs: OutputsInUpdate): void {
+  const rule = (resource: Receiver): boolean => outputs === 'kept' || Object.keys(resource.outputs ?? {}).length === 0;
+  setMarkRule(provider, Object.assign(rule, { outputs }));
+}
+
+export function findMarkRule(provider: IConstruct): MarkRule {
+  return Reflect.get(provider, MARK_RULE) ?? NEVER;
 }

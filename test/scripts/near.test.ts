@@ -6,7 +6,7 @@ test.each([
   ['src/s3/private/no/such/folder.ts', 'test/src/s3/'],
   ['examples/etcd-key/handler.ts', 'test/examples/'],
   ['python/custom_resource_kit/_update.py', 'test/runtimes/python/module/'],
-  ['README.md', 'test/docs/readme/'],
+  ['README.md', 'test/docs/'],
   ['.ci/run', 'test/scripts/'],
   ['test/scripts/near.test.ts', 'test/scripts/near.test.ts'],
   ['test/src/s3/deleted.test.ts', 'test/src/s3/'],

@@ -6,6 +6,7 @@ import { globSync } from 'tinyglobby';
 import { parseCodeBlocks } from './code-blocks';
 import { UserProject } from './user-project';
 import { bundleEntry } from '../../../src/packaging/node/bundle-entry';
+import { listKnownHandlers } from '../../../src/packaging/node/rehearsal';
 import { listWarnings } from '../../src/packaging/support';
 import { aFolder, aStack, removeTemporaryFolders, ROOT } from '../../src/support';
 
@@ -58,8 +59,8 @@ test('every handler is loaded, and causes no warning', () => {
   const [stack, runtime] = [aStack(), Runtime.NODEJS_22_X];
   const source = { entry: path.join(aFolder({ 'all.ts': all }), 'all.ts'), exportName: 'handler' };
   let loaded = 0;
-  const code = bundleEntry(stack, source, { runtime, hasLayers: false, isPolled: true }, (_, [known = []]) => {
-    loaded = known.length;
+  const code = bundleEntry(stack, source, { runtime, hasLayers: false, isPolled: true }, ({ rehearsal }) => {
+    loaded = listKnownHandlers(rehearsal)[0]?.length ?? 0;
   });
 
   new LambdaFunction(stack, 'Function', { code, runtime, handler: 'index.handler' });

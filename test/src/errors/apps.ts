@@ -207,6 +207,13 @@ export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'py
     for (const id of ['First', 'Second']) new kit.ResourceProvider(stack, id, { handler: aHandler(), transport });
   },
   unmaskedOutput: read('IAM', 'createAccessKey', { UserName: 'mailer' }, 'AccessKey.SecretAccessKey'),
+  unmaskedProperty: (stack) =>
+    new kit.TypedCustomResource(stack, 'User', {
+      provider: aProvider(stack),
+      resourceType: 'Custom::User',
+      properties: { key: new cdk.aws_iam.CfnAccessKey(stack, 'Key', { userName: 'bob' }).attrSecretAccessKey },
+      outputs: { arn: kit.OutputType.STRING },
+    }),
   uploadIsNotWatched: waitForUpload(true),
 };
 

@@ -14,6 +14,7 @@ export interface ServiceRequest {
 
 export interface ServiceResponse {
   readonly status: number;
+  readonly statusMessage?: string;
   /** Becomes JSON. */
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
@@ -59,7 +60,7 @@ export abstract class HttpService {
     });
     this.onResponse?.(`${method} ${url.pathname} ${status}`);
     if (delivery.isLost) return void response.destroy();
-    response.writeHead(status, { 'content-type': 'application/json', ...delivery.headers });
+    response.writeHead(status, delivery.statusMessage, { 'content-type': 'application/json', ...delivery.headers });
     response.end(body === undefined ? undefined : JSON.stringify(body));
   }
 }

@@ -7,13 +7,13 @@
  */
 import { IConstruct } from 'constructs';
 import { addWarning } from '../../../private/warnings';
-import type { DefinedHandler } from '../findings';
+import { DefinedHandler, losesOutputs } from '../findings';
 
 const providers = new WeakSet<IConstruct>();
 
 /** @param handlers those that the first load finds in the provider's bundle. Any more would update deployed resources */
 export function noteHandlersWithoutRead(provider: IConstruct, handlers: readonly DefinedHandler[]): void {
-  if (!handlers.some(({ alwaysReplaces, hasRead }) => alwaysReplaces && !hasRead)) return;
+  if (!handlers.some(losesOutputs)) return;
   providers.add(provider);
 
   // A contract converts the strings to the types of its schema.

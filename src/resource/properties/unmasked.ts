@@ -1,0 +1,33 @@
+/** Rejects a secret property that `PropertyTypes` cannot mark, because the handler's errors and log would show it. */
+import { IConstruct } from 'constructs';
+import { spellName } from '../../private/checks';
+import { findSecrets } from '../../private/secret-attributes';
+import { OutputsInUpdate } from '../../private/secret-marks';
+import { isInSelectedStack } from '../../private/selected-stacks';
+import { addWarning } from '../../private/warnings';
+
+export function warnOfUnmaskedSecrets(resource: IConstruct, properties: object, outputs?: OutputsInUpdate): void {
+  if (outputs === undefined || !isInSelectedStack(resource)) return;
+
+  for (const name of new Set(findSecrets(properties, resource).map(({ path }) => path[0]))) {
+    addWarning(
+      resource,
+      outputs === 'erased' ? 'handler' : 'unmaskedProperty',
+      `properties.${name} contains a secret, which the handler's errors and log would show. ${explain(outputs)} ` +
+        'Acknowledging this leaves the secret unmasked, unless the handler calls mask.',
+    );
+  }
+}
+
+function explain(outputs: OutputsInUpdate): string {
+  const passName = "pass the secret's name or ARN instead, and read it in the handler.";
+  return {
+    erased:
+      "It is not masked, because the handler has update: 'replace', and synthesis has found no read. Add a read that " +
+      'returns every output. If there is one, use environment variables, files and packages only inside the methods.',
+    unknown:
+      'It is not masked, because synthesis cannot determine whether the handler keeps its outputs in an Update. ' +
+      `Use defineHandler and ProviderHandler.${spellName('fromEntry')}, or ${passName}`,
+    kept: `It is not masked in a stack that sets firstDeployedWith, so ${passName}`,
+  }[outputs];
+}

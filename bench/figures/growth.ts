@@ -1,4 +1,5 @@
 /** Measures work whose time must grow only with its input, on an input that a careless pattern would choke on. */
+import { generateKeyPairSync } from 'node:crypto';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, Stack } from 'aws-cdk-lib';
@@ -25,9 +26,12 @@ export const measureGrowth: Measure = async ({ folder, runs }): Promise<readonly
   );
   maskInOutput([482_913, ...Array.from({ length: 1_000 }, (_, id) => `password-${id}'"`)]);
 
+  maskInOutput(generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ type: 'pkcs8', format: 'pem' }));
+
   return [
-    await compare('CPU time to mask a line of 5 MB', 'in this process, with 1,001 secrets', {
+    await compare('CPU time to mask a line of 5 MB', 'in this process, with 1,000 passwords, a PIN and a private key', {
       'a numeric secret in each row': () => maskCredentials(withPin ?? ''),
+      'dashes, as a private key begins': () => maskCredentials('-'.repeat(withPin?.length ?? 0)),
       'no secret': () => maskCredentials(withoutPin ?? ''),
     }),
     await compare('CPU time to search a bundle of 21 MB', 'one provider in this process, without esbuild', {

@@ -5,19 +5,21 @@
  */
 import { MIN_SECRET_LENGTH } from './secret-forms';
 
+/** Hashing the whole of a private key at each dash of a table would take seconds. */
+const HEAD_LENGTH = 32;
+
 export class FormIndex {
-  readonly #forms = new Set<string>();
-  /** The lengths of the forms, by their first characters. */
+  /** The forms by their head, the lengths of the heads by their start, and the first character of each. */
+  readonly #forms = new Map<string, Set<string>>();
   readonly #lengths = new Map<string, Set<number>>();
-  /** The first character of each form, which rules out most positions quickly. */
   readonly #initials = new Set<number>();
 
   add(forms: readonly string[]): void {
     for (const form of forms) {
-      const start = form.slice(0, MIN_SECRET_LENGTH);
-      this.#forms.add(form);
+      const [head, start] = [form.slice(0, HEAD_LENGTH), form.slice(0, MIN_SECRET_LENGTH)];
+      this.#forms.set(head, (this.#forms.get(head) ?? new Set<string>()).add(form));
+      this.#lengths.set(start, (this.#lengths.get(start) ?? new Set<number>()).add(head.length));
       this.#initials.add(form.charCodeAt(0));
-      this.#lengths.set(start, (this.#lengths.get(start) ?? new Set<number>()).add(form.length));
     }
   }
 
@@ -27,8 +29,9 @@ export class FormIndex {
     for (let at = 0; at < text.length; at += 1) {
       if (!this.#initials.has(text.charCodeAt(at))) continue;
       for (const length of this.#lengths.get(text.slice(at, at + MIN_SECRET_LENGTH)) ?? []) {
-        const form = text.slice(at, at + length);
-        if (this.#forms.has(form)) found.push({ at, form });
+        for (const form of this.#forms.get(text.slice(at, at + length)) ?? []) {
+          if (text.startsWith(form, at)) found.push({ at, form });
+        }
       }
     }
     return found;

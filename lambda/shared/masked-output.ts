@@ -41,12 +41,11 @@ export function maskInOutput(secret: unknown): void {
 /** Replaces the secrets of `maskInOutput`. A line of JSON stays valid. */
 export function maskCredentials(text: string): string {
   const found = credentials.find(text).filter((one) => !isPartOfNumber(text, one));
-  if (found.length === 0) return text;
+  const ofJson = new Set([...new Set(found.map(({ form }) => form))].filter((form) => parseJson(form) !== undefined));
 
-  const separators = [...text.matchAll(JSON_TOKEN)].filter(([, separator]) => separator !== undefined);
+  const separators = ofJson.size === 0 ? [] : [...text.matchAll(JSON_TOKEN)].filter(([, separator]) => separator);
   const values = new Set(separators.map((separator) => separator.index + separator[0].length));
-  const isJsonValue = ({ at, form }: Occurrence): boolean => values.has(at) && parseJson(form) !== undefined;
-  return replaceOccurrences(text, found, (one) => (isJsonValue(one) ? '"***"' : '***'));
+  return replaceOccurrences(text, found, ({ at, form }) => (values.has(at) && ofJson.has(form) ? '"***"' : '***'));
 }
 
 /** A timestamp may contain the digits of a PIN. */

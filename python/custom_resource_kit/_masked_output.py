@@ -52,8 +52,8 @@ def replace_forms(text: str, found: Iterable[tuple[int, str]], json_values: Cont
 def replace_credentials(text: str, found: Iterable[tuple[int, str]]) -> str:
     """A line of JSON stays valid."""
     whole = [(at, form) for at, form in found if not _is_part_of_number(text, at, form)]
-    if not whole:
-        return text
+    if not any(map(_is_json, {form for _, form in whole})):
+        return replace_forms(text, whole)
     return replace_forms(text, whole, {token.end() for token in _JSON_TOKEN.finditer(text) if token[1]})
 
 

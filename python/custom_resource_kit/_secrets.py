@@ -18,6 +18,7 @@ from ._types import is_model
 
 _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable.
 _MIN_UNIQUE_LENGTH = 16  # A string of this length is unlikely to be in a line by chance.
+_HEAD_LENGTH = 32  # Hashing the whole of a private key at each dash of a table would take seconds.
 _URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
 _DSN_PASSWORD = re.compile(
     r"(?:^|[\s;?&])(?:password|pwd) *= *(?:'((?:\\.|[^'\\])+)'|\{([^}]+)\}|(\S+))", re.IGNORECASE
@@ -32,11 +33,10 @@ _EXCERPT_IN_JSON = re.compile(r'(LINE \d+: )((?:[^"\\\n]|\\.)*?)(?="|LINE \d+: |
 _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n", "\r": r"\r"})
 
 # None is forgotten, because a handler may fetch a secret once, and keep it in a variable of its module.
-# The value is whether the form is a credential, which is also masked in the lines of other loggers.
-_forms: dict[str, bool] = {}
-# The lengths of the forms, by their first characters. So one pass over a text finds any number of secrets.
+# The forms by their head. The value is whether it is a credential, which is also masked in the lines of other loggers.
+_forms: dict[str, dict[str, bool]] = {}
+# The lengths of the heads by their start, and the characters of the starts, which a pattern needs at least one of.
 _lengths: dict[str, set[int]] = {}
-# Those characters. A regular expression rules out most positions far faster than a loop. It needs at least one.
 _initials = {"\0"}
 secret_strings: set[str] = set()
 """The strings that make an output secret."""
@@ -46,9 +46,11 @@ def register_secret(secret: object) -> None:
     for part, name in _list_parts(secret, None, ()):
         is_credential = _is_credential(part, name)
         for form in _list_forms(part):
-            _forms[form] = _forms.get(form, False) or is_credential
-            _lengths.setdefault(form[:_MIN_SECRET_LENGTH], set()).add(len(form))
-            _initials.update(form[:_MIN_SECRET_LENGTH])
+            head, start = form[:_HEAD_LENGTH], form[:_MIN_SECRET_LENGTH]
+            similar = _forms.setdefault(head, {})
+            similar[form] = similar.get(form, False) or is_credential
+            _lengths.setdefault(start, set()).add(len(head))
+            _initials.update(start)
     secret_strings.update(list_secret_strings(secret))
 
     # Outside Lambda, the process may belong to a test runner.
@@ -58,23 +60,27 @@ def register_secret(secret: object) -> None:
 
 def mask_secrets(text: str) -> str:
     text = _EXCERPT.sub(lambda match: _mask_excerpt(match, only_credentials=False), text)
-    return replace_forms(text, _find_forms(text))
+    return replace_forms(text, _find_forms(text, only_credentials=False))
 
 
 def _mask_credentials(text: str) -> str:
     excerpt = _EXCERPT_IN_JSON if text.startswith('{"') else _EXCERPT
     text = excerpt.sub(lambda match: _mask_excerpt(match, only_credentials=True), text)
-    return replace_credentials(text, ((at, form) for at, form in _find_forms(text) if _forms[form]))
+    return replace_credentials(text, _find_forms(text, only_credentials=True))
 
 
-def _find_forms(text: str) -> Iterator[tuple[int, str]]:
+def _find_forms(text: str, *, only_credentials: bool) -> Iterator[tuple[int, str]]:
+    """Finds any number of secrets in one pass. It copies what it iterates over, because a thread may add to that."""
     initial = f"[{re.escape(''.join(_initials))}]"
     for match in re.finditer(f"{initial}(?={initial * (_MIN_SECRET_LENGTH - 1)})", text):
         at = match.start()
-        # Another thread may register a secret meanwhile.
         for length in tuple(_lengths.get(text[at : at + _MIN_SECRET_LENGTH], ())):
-            if (form := text[at : at + length]) in _forms:
-                yield at, form
+            if (head := text[at : at + length]) in _forms:
+                yield from ((at, form) for form in _get_forms(head, only_credentials) if text.startswith(form, at))
+
+
+def _get_forms(head: str, only_credentials: bool) -> list[str]:
+    return [form for form, is_credential in _forms[head].copy().items() if is_credential or not only_credentials]
 
 
 def _is_credential(part: str, name: str | None) -> bool:
@@ -90,7 +96,7 @@ def _mask_excerpt(match: re.Match[str], *, only_credentials: bool) -> str:
     if "..." not in excerpt:
         return match[0]
 
-    forms = [form for form, is_credential in _forms.copy().items() if is_credential or not only_credentials]
+    forms = [form for head in list(_forms) for form in _get_forms(head, only_credentials)]
     ends = [end for form in forms for end in (form[:_MIN_SECRET_LENGTH], form[-_MIN_SECRET_LENGTH:])]
     has_secret = any(end in excerpt for end in ends)
     return f"{label}***" if has_secret else match[0]

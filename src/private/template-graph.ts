@@ -39,6 +39,8 @@ export interface FoundReference {
   readonly path: readonly string[];
   readonly element: CfnElement;
   readonly reference: Reference;
+  /** Set if the CDK has generated this reference, to pass that one from another stack. */
+  readonly original?: Reference;
 }
 
 /** Returns a resource's entry in the template, including overrides and the changes that aspects have applied so far. */
@@ -163,18 +165,23 @@ class ReferenceCollector extends DefaultTokenResolver {
   public readonly found: FoundReference[] = [];
   /** Unlike `found`, this includes the stack of a pseudo parameter. */
   public readonly targets: IConstruct[] = [];
+  private original?: Reference;
 
   constructor(private readonly conditions: readonly CfnCondition[]) {
     super(new StringConcat());
   }
 
   public override resolveToken(token: IResolvable, context: IResolveContext, postProcessor: IPostProcessor): unknown {
+    const { original } = this;
     if (Reference.isReference(token)) this.targets.push(token.target);
     if (Reference.isReference(token) && CfnElement.isCfnElement(token.target)) {
-      this.found.push({ path: context.documentPath, element: token.target, reference: token });
+      this.found.push({ path: context.documentPath, element: token.target, reference: token, original });
     }
 
+    if (Reference.isReference(token)) this.original ??= token;
     const resolved: unknown = super.resolveToken(token, context, postProcessor);
+    this.original = original;
+
     const members = toMembers(resolved);
     const [name] = [members['Fn::If']].flat();
     const { Condition = name } = members;

@@ -65,14 +65,11 @@ function traceSecrets(
   return { sources, inputs };
 }
 
-/**
- * A nested stack receives a value in a parameter that the CDK generates, whose reference follows the original one. Such
- * a parameter does not show that it is secret, and no other stack can read it.
- */
+/** A nested stack receives a value in a generated parameter. That shows no secrecy, and other stacks may lack it. */
 function omitPassedSecrets(found: readonly FoundReference[], consumer: Stack): FoundReference[] {
-  return found.filter(({ element }, index) => {
-    const original = element.node.id.startsWith('reference-to-') ? found[index - 1] : undefined;
-    return original === undefined || (element.stack === consumer && !isSecret(original.reference));
+  return found.filter(({ element, original }) => {
+    if (original === undefined || !(element instanceof CfnParameter)) return true;
+    return !isSecret(original) && consumer.node.tryFindChild(element.node.id) !== undefined;
   });
 }
 

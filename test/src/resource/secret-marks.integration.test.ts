@@ -79,12 +79,22 @@ test.each([
     export const handler = (event, context) => (event.ResourceType === 'Custom::User' ? other : one)(event, context);`,
   ],
   [
+    'a constant has it',
+    `${TOPS.none} const update = 'replace'; export const handler = defineHandler({ create() {}, update, delete() {} });`,
+  ],
+  [
     'a class has the methods',
     `${TOPS.none} class Key { update = 'replace'; create() {} delete() {} }
     export const handler = defineHandler(new Key());`,
   ],
 ])("an update: 'replace' that no load has reached counts if %s", (_, source) => {
   expect(judge(fromSource(source))).toBe('handler');
+});
+
+test('the two words do not count in a list or a choice, as glob and clients of MongoDB have them', () => {
+  const methods = "apply({ properties }) { console.log(properties.a ? 'update' : 'replace', ['update', 'replace']); }";
+
+  expect(judge(fromMethods('none', methods))).toBe('marked');
 });
 
 test('such a literal does not count if a load has found every handler', () => {

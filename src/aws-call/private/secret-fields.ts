@@ -10,10 +10,13 @@ const endingWith = (...names: readonly string[]): RegExp => new RegExp(`(?:${nam
 const SECRET_NAME = endingWith(
   'Password|Passphrase|Token|Plaintext',
   'Secret(?:AccessKey|Binary|Code|Key|String|Value)?',
-  '(?:Api|Auth|Stream)Key|PrivateKey\\w*(?<!Arn|Id|Name)|KeyMaterial',
+  '(?:Api|Auth|Stream)Key|PrivateKey\\w*|KeyMaterial',
   'ActivationCode|Base32StringSeed|BasicAuthCredentials|CustomerGatewayConfiguration',
   '(?:Connection|Database)Ur[il]|ConnectionString',
 );
+
+/** Such a field only names a secret, as `privateKeySecretArn` does. */
+const REFERENCE_NAME = /(?:Arn|ARN|Id|ID|Name|[_-](?:arn|id|name))$/;
 
 /** Of those: cursors, tokens that order requests, and values that are published or encrypted. */
 const PUBLIC_NAME = endingWith(
@@ -47,7 +50,8 @@ export function warnIfSecret(scope: Construct, { path, call }: Field, message: s
   const name = path.replace(/[_-]/g, '');
   const isApiKey = API_KEYS.some((pattern) => pattern.test(`${call?.service} ${call?.action} ${path}`));
   const isDecrypted = call?.service === 'ssm' && call.parameters?.WithDecryption === true && path.endsWith('.Value');
-  if (!isApiKey && !isDecrypted && !SECRET_NAME.test(name)) return;
+  const hasSecretName = SECRET_NAME.test(name) && !REFERENCE_NAME.test(path);
+  if (!isApiKey && !isDecrypted && !hasSecretName) return;
   addWarning(scope, 'unmaskedOutput', message, { isHarmless: PUBLIC_NAME.test(name) });
 }
 

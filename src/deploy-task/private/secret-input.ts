@@ -29,7 +29,8 @@ export function warnOfSecretParameters(task: Construct, job: SentJob): void {
       task,
       'codeChangeNotDetected',
       `The job depends on the NoEcho parameter ${node.path}, but a new value does not run it. Add a number to ` +
-        `${spellName('rerunOn')}, increase it with each new value, and then acknowledge this. Adding it runs the job.`,
+        `${spellName('rerunOn')}, increase it with each new value, and then acknowledge this. Adding it runs the job. ` +
+        `For a function's version or alias, also pass the number to ${spellName('invalidateVersionBasedOn')}.`,
     );
   }
 }

@@ -83,15 +83,19 @@ test('the parameter itself is rejected in rerunOn', () => {
   expect(warnings).toContainEqual(expect.stringContaining('secretInJobInput'));
 });
 
-test('with the advised number, the job runs with each new value', async () => {
+test.each(['function', 'version'])('with the advised number, a %s runs with each new value', async (kind) => {
   const RUNS = path.join(temporaryFolder(), 'runs');
   const code = "exports.handler = async () => require('fs').appendFileSync(process.env.RUNS, process.env.PASSWORD);";
   const synthesize = (number: number) => {
     const app = anApp({ outdir: temporaryFolder() });
     const stack = new Stack(app, 'Shop');
     const fn = aFunction(stack, 'Fn', { code: Code.fromInline(code), environment: { PASSWORD: aParameter(stack) } });
+    if (kind === 'version') fn.invalidateVersionBasedOn(String(number));
     acknowledge(
-      new DeployTask(stack, 'Task', { job: Job.lambdaFunction(fn), rerunOn: [number] }),
+      new DeployTask(stack, 'Task', {
+        job: Job.lambdaFunction(kind === 'version' ? fn.currentVersion : fn),
+        rerunOn: [number],
+      }),
       'codeChangeNotDetected',
     );
     return app.synth();

@@ -109,6 +109,7 @@ test.each(SECRET_FIELDS)('%s counts as an unmasked secret', (_, declare) => {
 test.each([
   ['privateKey', 1],
   ['privateKeyPem', 1],
+  ['privateKeyAndroid', 1],
   ['privateKeySecretArn', 0],
   ['private_key_id', 0],
   ['PrivateKeyName', 0],

@@ -35,7 +35,8 @@ export function listSecretParts(secret: unknown): readonly string[] {
 export function listCredentialForms(secret: unknown): readonly string[] {
   const values = listParts(secret, undefined, new Set())
     .filter(isCredential)
-    .flatMap(({ value }) => [value, ...listLongLines(value)]);
+    // In the format Text, Lambda's `console` writes each line break as a carriage return.
+    .flatMap(({ value }) => [value, value.replaceAll('\n', '\r'), ...listLongLines(value)]);
   // A logger of JSON escapes what `inspect` or an error has escaped already.
   return listMaskedForms(values).flatMap((form) => [form, escapeAsJson(form)]);
 }

@@ -24,7 +24,8 @@ function explain(outputs: OutputsInUpdate): string {
   return {
     erased:
       "It is not masked, because the handler has update: 'replace', and synthesis has found no read. Add a read that " +
-      'returns every output. If there is one, use environment variables, files and packages only inside the methods.',
+      'returns every output, and deploy that on its own: after a rollback, the outputs are missing until it succeeds. ' +
+      'If there is one, use environment variables, files and packages only inside the methods.',
     unknown:
       'It is not masked, because synthesis cannot determine whether the handler keeps its outputs in an Update. ' +
       `Use defineHandler and ProviderHandler.${spellName('fromEntry')}, or ${passName}`,

@@ -3,6 +3,7 @@ import { maskCredentials, maskInOutput } from '../../../lambda/shared/masked-out
 
 test.each([
   ['the whole value, even a short one', 'elm-1', 'a elm-1', 'a ***'],
+  ["several lines, as Lambda's console writes them", 'elm\nash', '<elm\rash>', '<***>'],
   ["a URL's password", 'mysql://bob:elm%402@db/shop', 'bob elm@2 shop', 'bob *** shop'],
   ["a DSN's password", "host=db password='elm \\'3' user=bob", "bob elm '3", 'bob ***'],
   ["libpq's password with a separator of ODBC", 'user=bob password=el;m-8 host=db', 'el;m-8', '***'],

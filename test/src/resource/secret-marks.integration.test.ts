@@ -79,6 +79,11 @@ test.each([
     export const handler = (event, context) => (event.ResourceType === 'Custom::User' ? other : one)(event, context);`,
   ],
   [
+    'a request defines the second handler',
+    `${TOPS.second} const one = defineHandler({ ${REPEATS} });
+    export const handler = (event, context) => (event.Other ? defineHandler({ ${REPLACES} }) : one)(event, context);`,
+  ],
+  [
     'a constant has it',
     `${TOPS.none} const update = 'replace'; export const handler = defineHandler({ create() {}, update, delete() {} });`,
   ],
@@ -95,10 +100,6 @@ test('the two words do not count in a list or a choice, as glob and clients of M
   const methods = "apply({ properties }) { console.log(properties.a ? 'update' : 'replace', ['update', 'replace']); }";
 
   expect(judge(fromMethods('none', methods))).toBe('marked');
-});
-
-test('such a literal does not count if a load has found every handler', () => {
-  expect(judge(fromMethods('second', "apply() { console.log({ update: 'replace' }); }"))).toBe('marked');
 });
 
 test('prebuilt code, and an entry without the runtime, get an error of their own', () => {

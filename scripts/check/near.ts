@@ -2,7 +2,7 @@
  * Runs the suites that mirror the folders of a change, whatever their names end in: `npm run test:near [-- COMMIT]`.
  * The change is all that differs from that commit, by default from the last one.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 
@@ -10,9 +10,9 @@ const PYTHON_MODULE = 'test/runtimes/python/module/';
 
 /** What a path begins with, and what takes the place of that. The first row that fits applies. */
 const MIRRORS: readonly (readonly [RegExp, string])[] = [
+  [/^(?:docs\/.*|.*\.md)$/, 'test/docs/'],
   [/^test\//, 'test/'],
   [/^python\/.*/, PYTHON_MODULE],
-  [/^(?:docs\/.*|.*\.md)$/, 'test/docs/'],
   [/^(?:\.ci|projenrc)\/.*/, 'test/scripts/'],
   [/^(src|lambda|local|examples|scripts)\//, 'test/$1/'],
 ];
@@ -30,16 +30,23 @@ function findNearest(path: string): string {
   return /(?:\.test\.ts|\/)$/.test(path) && existsSync(path) ? path : findNearest(`${posix.dirname(path)}/`);
 }
 
-/** Returns the script of a suite that needs more than Node.js. */
-export function findScript(path: string): string | undefined {
-  const script = posix.join(path, 'run.sh');
-  if (existsSync(script)) return script;
-  return path === 'test' ? undefined : findScript(posix.dirname(path));
+/** Returns the folder of a suite that has a command of its own, because it needs more than Node.js. */
+export function findOwnSuite(path: string): string | undefined {
+  if (['run.sh', 'run.ts', 'jest.suite.cjs'].some((name) => existsSync(posix.join(path, name)))) return path;
+  return path === 'test/' ? undefined : findOwnSuite(`${posix.dirname(path)}/`);
 }
 
 function listChangedFiles(commit: string): string[] {
-  const git = (...words: string[]): string[] => execFileSync('git', words, { encoding: 'utf8' }).split('\0');
-  return [...git('diff', '--name-only', '-z', commit), ...git('ls-files', '--others', '--exclude-standard', '-z')];
+  return [
+    ...git('diff', '--name-only', '-z', commit, '--'),
+    ...git('ls-files', '--others', '--exclude-standard', '-z'),
+  ];
+}
+
+function git(...words: string[]): string[] {
+  const { status, stdout } = spawnSync('git', words, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
+  if (status !== 0) process.exit(1);
+  return stdout.split('\0');
 }
 
 function run(program: string, ...words: string[]): void {
@@ -49,14 +56,14 @@ function run(program: string, ...words: string[]): void {
 
 if (require.main === module) {
   const suites = findSuites(listChangedFiles(process.argv[2] ?? 'HEAD'));
-  const ofJest = suites.filter((suite) => findScript(suite) === undefined);
-  const scripts = new Set(suites.flatMap((suite) => findScript(suite) ?? []));
+  const others = new Set(suites.flatMap((suite) => findOwnSuite(suite) ?? []));
 
   if (suites.length === 0) console.log('No changed file has a suite. To include commits, pass the one before them.');
-  if (ofJest.length > 0) run('npx', 'jest', '--ci', '--passWithNoTests', ...ofJest);
-  for (const script of scripts) {
+  else run('npx', 'jest', '--ci', '--passWithNoTests', ...suites);
+
+  for (const folder of others) {
     // The others take many minutes, or need the packages.
-    if (script.startsWith(PYTHON_MODULE)) run(script);
-    else console.log(`The change also touches the suite of ${script}, which was not run.`);
+    if (folder === PYTHON_MODULE) run(`${folder}run.sh`);
+    else console.log(`${folder} has a command of its own, which was not run. See test/README.md.`);
   }
 }

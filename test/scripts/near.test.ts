@@ -1,5 +1,5 @@
 /** Which suites `npm run test:near` selects. */
-import { findScript, findSuites } from '../../scripts/check/near';
+import { findOwnSuite, findSuites } from '../../scripts/check/near';
 
 test.each([
   ['lambda/runtime/update/plan.ts', 'test/lambda/runtime/update/'],
@@ -15,11 +15,14 @@ test.each([
 });
 
 test('a file without a suite selects none, and not all', () => {
-  expect(findSuites(['package.json', 'bench/index.ts', 'test/README.md', ''])).toEqual([]);
+  expect(findSuites(['package.json', 'bench/index.ts', 'test/tsconfig.json', ''])).toEqual([]);
 });
 
-test('a suite that needs more than Node.js has its script', () => {
-  const suites = ['test/emulators/ministack/support/', 'test/runtimes/python/secrets.test.ts', 'test/src/s3/'];
-
-  expect(suites.map(findScript)).toEqual(['test/emulators/ministack/run.sh', 'test/runtimes/python/run.sh', undefined]);
+test.each([
+  ['test/emulators/ministack/support/', 'test/emulators/ministack/'],
+  ['test/runtimes/aws-lambda-ric/masked-log.test.ts', 'test/runtimes/aws-lambda-ric/'],
+  ['test/runtimes/node-versions/', 'test/runtimes/node-versions/'],
+  ['test/src/s3/', undefined],
+])('the suite with a command of its own for %s is %s', (suite, folder) => {
+  expect(findOwnSuite(suite)).toBe(folder);
 });

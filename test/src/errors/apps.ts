@@ -90,7 +90,7 @@ const Key = defineConstruct(
   }),
 );
 
-/** provider/two-copies.test.ts has `functionOfOtherCopy`, and test/runtimes/python/indexes.nightly.test.ts has `pythonIndex`. */
+/** provider/two-copies.test.ts has `functionOfOtherCopy`, and test/runtimes/python/indexes.test.ts has `pythonIndex`. */
 export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'pythonIndex'>, Declare>> = {
   arrivesAsOtherClass: warnFromPython('arrivesAsOtherClass'),
   callsInOtherPlaces: (stack) =>

@@ -1,4 +1,4 @@
-/** What `fromPython` reports about a project's files. test/runtimes/python/indexes.nightly.test.ts has the real installers. */
+/** What `fromPython` reports about a project's files. test/runtimes/python/indexes.test.ts has the real installers. */
 import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';

@@ -1,4 +1,4 @@
-/** Which values the check masks. check-template.nightly.test.ts shows that its output hides them. */
+/** Which values the check masks. check-template.integration.test.ts shows that its output hides them. */
 import { App, CfnParameter, CfnResource, Stack } from 'aws-cdk-lib';
 import { parseCommandLine } from '../../../../../local/cli/arguments/command-line';
 import { listStackSecrets } from '../../../../../local/cli/commands/check/stack-secrets';

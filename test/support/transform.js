@@ -2,12 +2,13 @@
 const { transformSync } = require('esbuild');
 
 module.exports = {
-  process(source, file) {
+  process(source, file, { supportsStaticESM }) {
     return transformSync(source, {
       sourcefile: file,
       sourcemap: 'external',
       loader: 'ts',
-      format: 'cjs',
+      // On Node.js 24, with --experimental-vm-modules, Jest loads a package's ES modules as such.
+      format: supportsStaticESM ? 'esm' : 'cjs',
       target: 'node20',
     });
   },

@@ -33,8 +33,10 @@ function withRealFramework(handlers: Handlers) {
       if (name === './outbound') return outbound;
       if (!name.startsWith('.')) return jest.requireActual(name);
       const module = { exports: {} };
-      const source = readFileSync(join(FRAMEWORK, `${name}.js`), 'utf8');
-      const run = compileFunction(source, ['module', 'exports', 'require', 'process', 'console']);
+      // By its file name, Node.js knows that the deprecated calls are a package's.
+      const filename = join(FRAMEWORK, `${name}.js`);
+      const source = readFileSync(filename, 'utf8');
+      const run = compileFunction(source, ['module', 'exports', 'require', 'process', 'console'], { filename });
       run(module, module.exports, load, { env }, { log: () => undefined });
       return module.exports;
     };

@@ -5,4 +5,4 @@ import { ALL_FAULTS } from '../../../support/fakes/s3/faults';
 
 FakeS3.defaultFaults = ALL_FAULTS;
 // The SDK warns on the console whenever a streaming upload fails.
-jest.spyOn(console, 'warn').mockReturnValue();
+beforeEach(() => jest.spyOn(console, 'warn').mockReturnValue());

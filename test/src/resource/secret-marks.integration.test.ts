@@ -79,6 +79,12 @@ test.each([
     export const handler = (event, context) => (event.ResourceType === 'Custom::User' ? other : one)(event, context);`,
   ],
   [
+    'a load stops after another one that has a read',
+    `${TOPS.second} const one = defineHandler({ ${REPLACES_AND_READS} }); ${TOPS.none}
+    const other = defineHandler({ ${REPLACES} });
+    export const handler = (event, context) => (event.ResourceType === 'Custom::User' ? other : one)(event, context);`,
+  ],
+  [
     'a request defines the second handler',
     `${TOPS.second} const one = defineHandler({ ${REPEATS} });
     export const handler = (event, context) => (event.Other ? defineHandler({ ${REPLACES} }) : one)(event, context);`,
@@ -94,6 +100,29 @@ test.each([
   ],
 ])("an update: 'replace' that no load has reached counts if %s", (_, source) => {
   expect(judge(fromSource(source))).toBe('handler');
+});
+
+test.each([
+  [REPLACES, 'handler'],
+  [REPEATS, 'marked'],
+])('with { %s } from a package in nodeModules: %s', (methods, expected) => {
+  const project = aProject({
+    'app/node_modules/methods/package.json': '{ "name": "methods", "version": "1.0.0" }',
+    'app/node_modules/methods/index.js': `exports.methods = { ${methods} };`,
+    'app/main.js': `import { defineHandler } from 'cdk-custom-resource-kit/runtime'; import { methods } from 'methods';
+      ${TOPS.second} export const handler = defineHandler({ ...methods });`,
+  });
+  const handler = kit.ProviderHandler.fromEntry(path.join(project, 'app/main.js'), { nodeModules: ['methods'] });
+
+  expect(judge(handler)).toBe(expected);
+});
+
+test('two variables that the minifier gives one name are no constant', () => {
+  const source = `${TOPS.second}
+    const toPatch = (path, op = 'replace') => ({ op, path }), toQuery = (where, update) => ({ where, update });
+    export const handler = defineHandler({ apply({ properties }) { console.log(toPatch('/a'), toQuery(1, properties)); } });`;
+
+  expect(judge(fromSource(source))).toBe('marked');
 });
 
 test('the two words do not count in a list or a choice, as glob and clients of MongoDB have them', () => {

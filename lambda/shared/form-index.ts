@@ -9,16 +9,18 @@ import { MIN_SECRET_LENGTH } from './secret-forms';
 const HEAD_LENGTH = 32;
 
 export class FormIndex {
-  /** The forms by their head, the lengths of the heads by their start, and the first character of each. */
-  readonly #forms = new Map<string, Set<string>>();
-  readonly #lengths = new Map<string, Set<number>>();
+  readonly #forms = new Set<string>();
+  /** The lengths of the forms by their head, which many tokens share, and those of the heads by their start. */
+  readonly #formLengths = new Map<string, Set<number>>();
+  readonly #headLengths = new Map<string, Set<number>>();
   readonly #initials = new Set<number>();
 
   add(forms: readonly string[]): void {
     for (const form of forms) {
       const [head, start] = [form.slice(0, HEAD_LENGTH), form.slice(0, MIN_SECRET_LENGTH)];
-      this.#forms.set(head, (this.#forms.get(head) ?? new Set<string>()).add(form));
-      this.#lengths.set(start, (this.#lengths.get(start) ?? new Set<number>()).add(head.length));
+      this.#forms.add(form);
+      this.#formLengths.set(head, (this.#formLengths.get(head) ?? new Set<number>()).add(form.length));
+      this.#headLengths.set(start, (this.#headLengths.get(start) ?? new Set<number>()).add(head.length));
       this.#initials.add(form.charCodeAt(0));
     }
   }
@@ -28,9 +30,10 @@ export class FormIndex {
     const found: Occurrence[] = [];
     for (let at = 0; at < text.length; at += 1) {
       if (!this.#initials.has(text.charCodeAt(at))) continue;
-      for (const length of this.#lengths.get(text.slice(at, at + MIN_SECRET_LENGTH)) ?? []) {
-        for (const form of this.#forms.get(text.slice(at, at + length)) ?? []) {
-          if (text.startsWith(form, at)) found.push({ at, form });
+      for (const headLength of this.#headLengths.get(text.slice(at, at + MIN_SECRET_LENGTH)) ?? []) {
+        for (const length of this.#formLengths.get(text.slice(at, at + headLength)) ?? []) {
+          const form = text.slice(at, at + length);
+          if (this.#forms.has(form)) found.push({ at, form });
         }
       }
     }

@@ -40,7 +40,7 @@ export function maskInOutput(secret: unknown): void {
 
 /** Replaces the secrets of `maskInOutput`. A line of JSON stays valid. */
 export function maskCredentials(text: string): string {
-  const found = credentials.find(text).filter((one) => !isPartOfNumber(text, one));
+  const found = omitPartsOfNumbers(text, credentials.find(text));
   const ofJson = new Set([...new Set(found.map(({ form }) => form))].filter((form) => parseJson(form) !== undefined));
 
   const separators = ofJson.size === 0 ? [] : [...text.matchAll(JSON_TOKEN)].filter(([, separator]) => separator);
@@ -48,10 +48,15 @@ export function maskCredentials(text: string): string {
   return replaceOccurrences(text, found, ({ at, form }) => (values.has(at) && ofJson.has(form) ? '"***"' : '***'));
 }
 
-/** A timestamp may contain the digits of a PIN. */
-function isPartOfNumber(text: string, { at, form }: Occurrence): boolean {
-  const [before, after] = [text.slice(Math.max(at - 2, 0), at), text.slice(at + form.length, at + form.length + 2)];
-  return /^\d+$/.test(form) && (/\d[.]?$/.test(before) || /^[.]?\d/.test(after));
+/** A timestamp may contain the digits of a PIN. Those of an adjacent password or a URL's escape do not count. */
+function omitPartsOfNumbers(text: string, found: readonly Occurrence[]): Occurrence[] {
+  const edges = new Set(found.flatMap(({ at, form }) => (/^\d+$/.test(form) ? [] : [at, at + form.length])));
+
+  return found.filter(({ at, form }) => {
+    const end = at + form.length;
+    const [before, after] = [text.slice(Math.max(at - 3, 0), at), text.slice(end, end + 2)];
+    return edges.has(at) || edges.has(end) || !(/(?<!%\d)\d[.]?$/.test(before) || /^[.]?\d/.test(after));
+  });
 }
 
 /** Returns undefined if the chunk has no secret. */

@@ -51,16 +51,23 @@ def replace_forms(text: str, found: Iterable[tuple[int, str]], json_values: Cont
 
 def replace_credentials(text: str, found: Iterable[tuple[int, str]]) -> str:
     """A line of JSON stays valid."""
-    whole = [(at, form) for at, form in found if not _is_part_of_number(text, at, form)]
+    whole = _omit_parts_of_numbers(text, list(found))
     if not any(map(_is_json, {form for _, form in whole})):
         return replace_forms(text, whole)
     return replace_forms(text, whole, {token.end() for token in _JSON_TOKEN.finditer(text) if token[1]})
 
 
-def _is_part_of_number(text: str, at: int, form: str) -> bool:
-    """A timestamp may contain the digits of a PIN."""
-    before, after = text[max(at - 2, 0) : at], text[at + len(form) : at + len(form) + 2]
-    return bool(re.fullmatch(r"\d+", form) and (re.search(r"\d\.?\Z", before) or re.match(r"\.?\d", after)))
+def _omit_parts_of_numbers(text: str, found: list[tuple[int, str]]) -> list[tuple[int, str]]:
+    """A timestamp may contain the digits of a PIN. Those of an adjacent password or a URL's escape do not count."""
+    edges = {edge for at, form in found if not form.isdecimal() for edge in (at, at + len(form))}
+
+    def is_whole(start: int, end: int) -> bool:
+        if start in edges or end in edges:
+            return True
+        before, after = text[max(start - 3, 0) : start], text[end : end + 2]
+        return not (re.search(r"(?<!%\d)\d\.?\Z", before) or re.match(r"\.?\d", after))
+
+    return [(at, form) for at, form in found if is_whole(at, at + len(form))]
 
 
 def _is_json(form: str) -> bool:

@@ -33,10 +33,12 @@ _EXCERPT_IN_JSON = re.compile(r'(LINE \d+: )((?:[^"\\\n]|\\.)*?)(?="|LINE \d+: |
 _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n", "\r": r"\r"})
 
 # None is forgotten, because a handler may fetch a secret once, and keep it in a variable of its module.
-# The forms by their head. The value is whether it is a credential, which is also masked in the lines of other loggers.
-_forms: dict[str, dict[str, bool]] = {}
-# The lengths of the heads by their start, and the characters of the starts, which a pattern needs at least one of.
-_lengths: dict[str, set[int]] = {}
+# The value is whether the form is a credential, which is also masked in the lines of other loggers.
+_forms: dict[str, bool] = {}
+# The lengths of the forms by their head, which many tokens share, and those of the heads by their start.
+_form_lengths: dict[str, set[int]] = {}
+_head_lengths: dict[str, set[int]] = {}
+# The characters of the starts, which a pattern needs at least one of.
 _initials = {"\0"}
 secret_strings: set[str] = set()
 """The strings that make an output secret."""
@@ -47,9 +49,9 @@ def register_secret(secret: object) -> None:
         is_credential = _is_credential(part, name)
         for form in _list_forms(part):
             head, start = form[:_HEAD_LENGTH], form[:_MIN_SECRET_LENGTH]
-            similar = _forms.setdefault(head, {})
-            similar[form] = similar.get(form, False) or is_credential
-            _lengths.setdefault(start, set()).add(len(head))
+            _forms[form] = _forms.get(form, False) or is_credential
+            _form_lengths.setdefault(head, set()).add(len(form))
+            _head_lengths.setdefault(start, set()).add(len(head))
             _initials.update(start)
     secret_strings.update(list_secret_strings(secret))
 
@@ -74,13 +76,11 @@ def _find_forms(text: str, *, only_credentials: bool) -> Iterator[tuple[int, str
     initial = f"[{re.escape(''.join(_initials))}]"
     for match in re.finditer(f"{initial}(?={initial * (_MIN_SECRET_LENGTH - 1)})", text):
         at = match.start()
-        for length in tuple(_lengths.get(text[at : at + _MIN_SECRET_LENGTH], ())):
-            if (head := text[at : at + length]) in _forms:
-                yield from ((at, form) for form in _get_forms(head, only_credentials) if text.startswith(form, at))
-
-
-def _get_forms(head: str, only_credentials: bool) -> list[str]:
-    return [form for form, is_credential in _forms[head].copy().items() if is_credential or not only_credentials]
+        for head_length in tuple(_head_lengths.get(text[at : at + _MIN_SECRET_LENGTH], ())):
+            for length in tuple(_form_lengths.get(text[at : at + head_length], ())):
+                form = text[at : at + length]
+                if form in _forms and (_forms[form] or not only_credentials):
+                    yield at, form
 
 
 def _is_credential(part: str, name: str | None) -> bool:
@@ -96,7 +96,7 @@ def _mask_excerpt(match: re.Match[str], *, only_credentials: bool) -> str:
     if "..." not in excerpt:
         return match[0]
 
-    forms = [form for head in list(_forms) for form in _get_forms(head, only_credentials)]
+    forms = [form for form, is_credential in _forms.copy().items() if is_credential or not only_credentials]
     ends = [end for form in forms for end in (form[:_MIN_SECRET_LENGTH], form[-_MIN_SECRET_LENGTH:])]
     has_secret = any(end in excerpt for end in ends)
     return f"{label}***" if has_secret else match[0]

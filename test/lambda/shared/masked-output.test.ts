@@ -22,6 +22,8 @@ test.each([
     '{"pin":"***","at":1747110,"ms":0.4711}',
   ],
   ['a PIN in a string', '4712', '{"msg":"pin 4712.","pin":"4712"}', '{"msg":"pin ***.","pin":"***"}'],
+  ["a PIN after a URL's escape", ['012345', '4714'], '%22012345%22%204714', '%22***%22%20***'],
+  ['a PIN beside a password', ['elm-horse7', '4715', '7-elm'], 'elm-horse74715 47157-elm', '****** ******'],
   ['JSON inside JSON', '{"user":"bob"}', '{"login":{"user":"bob"}}', '{"login":"***"}'],
 ])('masks %s', (_, secret, line, shown) => {
   maskInOutput(secret);
@@ -42,6 +44,14 @@ test('every PIN in a line of megabytes is masked, and the line stays JSON', () =
   maskInOutput(482_913);
 
   expect(maskCredentials(JSON.stringify(listRows(482_913))) === JSON.stringify(listRows('***'))).toBe(true);
+});
+
+test('each of many tokens with one header is masked, and no other text with that header', () => {
+  const aToken = (id: number): string => `eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.${id}.signature`;
+  const tokens = Array.from({ length: 200 }, (_, id) => aToken(id));
+  maskInOutput(tokens);
+
+  expect(maskCredentials([...tokens, aToken(200)].join())).toBe(`${'***,'.repeat(200)}${aToken(200)}`);
 });
 
 test('outside Lambda, the streams stay as they are', () => {

@@ -156,6 +156,8 @@ class Address(NamedTuple):
         ("user=bob password=el;m-8 host=db", "el;m-8", "***"),
         ("Uid=bob;Pwd={elm;9};Server=db", "elm;9", "***"),
         ("jdbc:mysql://db?password=elm-0&user=bob", "elm-0", "***"),
+        (["012345", "4714"], "%22012345%22%204714", "%22***%22%20***"),
+        (["elm-horse7", "4715", "7-elm"], "elm-horse74715 47157-elm", "****** ******"),
         (4713, '{"a": [1, 4713], "b": "x: 4713"}', '{"a": [1, "***"], "b": "x: ***"}'),
         ('{\n  "port":5439,\n  "ssl":true\n}', '{"ms": 5439, "a": true}', '{"ms": 5439, "a": true}'),
         ({"engine": "postgres"}, "LINE 1: ...FROM posts", "LINE 1: ...FROM posts"),

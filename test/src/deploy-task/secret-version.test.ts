@@ -64,6 +64,20 @@ describe.each<[string, (stack: Stack) => string]>([
   });
 });
 
+test("a sibling's secret has the same placeholder, whatever else the task's stack reads from the parent", () => {
+  const readWith = (readsParent: boolean): string => {
+    const stack = aStack();
+    const { queueArn } = new Queue(stack, 'Queue');
+    const KEY = new CfnAccessKey(new NestedStack(stack, 'Keys'), 'Key', { userName: queueArn }).attrSecretAccessKey;
+    const jobs = new NestedStack(stack, 'Jobs');
+    if (readsParent) aFunction(jobs, 'Other', { description: queueArn });
+    new DeployTask(jobs, 'Task', { job: Job.lambdaFunction(aFunction(jobs, 'Fn', { environment: { KEY } })) });
+    return JSON.stringify(theTask(jobs)[1].version);
+  };
+
+  expect(readWith(true)).toBe(readWith(false));
+});
+
 test("a container's secret is replaced, too", () => {
   const stack = aStack();
   const task = aFargateTask(stack);

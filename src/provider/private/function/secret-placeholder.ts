@@ -69,7 +69,8 @@ function traceSecrets(
 function omitPassedSecrets(found: readonly FoundReference[], consumer: Stack): FoundReference[] {
   return found.filter(({ element, original }) => {
     if (original === undefined || !(element instanceof CfnParameter)) return true;
-    return !isSecret(original) && consumer.node.tryFindChild(element.node.id) !== undefined;
+    const { scopes, id } = element.node;
+    return !isSecret(original) && scopes.includes(consumer) && consumer.node.tryFindChild(id) !== undefined;
   });
 }
 

@@ -12,7 +12,7 @@
  */
 import { CfnParameter, CfnResource, Reference } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { findReferences, FoundReference } from './template-graph';
+import { findElement, findReferences, FoundReference, listNames, resolveKeepingReferences } from './template-graph';
 import { isSecretName } from '../wire/secret-names';
 
 const OF_AWS = [
@@ -34,7 +34,7 @@ export function addSecretOutputs(resource: CfnResource, names: readonly string[]
   Reflect.set(resource, SECRET_OUTPUTS, [...listSecretOutputs(resource), ...names]);
 }
 
-export function isSecretAttribute({ target, displayName }: Reference): boolean {
+export function isSecretAttribute({ target, displayName }: Pick<Reference, 'target' | 'displayName'>): boolean {
   if (!CfnResource.isCfnResource(target)) return false;
   return listSecretOutputs(target).includes(displayName) || OF_AWS.includes(`${target.cfnResourceType}.${displayName}`);
 }
@@ -46,6 +46,17 @@ export function isNoEchoParameter(construct: IConstruct): boolean {
 /** Finds the secret attributes and `NoEcho` parameters in a value. */
 export function findSecrets(value: unknown, scope: IConstruct): FoundReference[] {
   return findReferences(value, scope).filter(({ reference }) => isSecret(reference));
+}
+
+/** Finds the secrets that a resource names without a reference, as `Fn.ref`, `Fn.sub` and an override can. */
+export function findSecretsByLogicalId(resource: CfnResource): string[] {
+  const names = new Set(listNames(resolveKeepingReferences(resource, resource, new Map())));
+  return [...names].filter((name) => {
+    const [logicalId = '', ...attribute] = name.split('.');
+    const target = findElement(resource.stack, logicalId);
+    if (target === undefined) return false;
+    return isNoEchoParameter(target) || isSecretAttribute({ target, displayName: attribute.join('.') });
+  });
 }
 
 export function isSecret(reference: Reference): boolean {

@@ -6,6 +6,7 @@
 import {
   CfnCondition,
   CfnElement,
+  CfnParameter,
   CfnResource,
   DefaultTokenResolver,
   IPostProcessor,
@@ -22,6 +23,8 @@ import { isPlain, toMembers } from '../contract/values';
 /** The metadata by which aws-cdk-lib's `CustomResourceConfig` finds the log groups and functions that it configures. */
 export const CONFIGURABLE_LOG_GROUP = 'aws:cdk:is-custom-resource-handler-logGroup';
 export const CONFIGURABLE_RUNTIME = 'aws:cdk:is-custom-resource-handler-runtime-family';
+
+const elementsById = new WeakMap<Stack, ReadonlyMap<string, CfnElement>>();
 
 /** A resource's entry in the template. */
 export interface ResolvedResource {
@@ -154,6 +157,29 @@ export function resolveKeepingReferences(
   if (typeof value === 'string') return Tokenization.resolve(value, options);
   const { Resources = {} } = Tokenization.resolve(renderResource(value), options);
   return Object.values<ResolvedResource>(Resources)[0]?.Properties;
+}
+
+/** Lists each `<logical ID>` and `<logical ID>.<attribute>` in a resolved value's `Ref`, `Fn::GetAtt` and `Fn::Sub`. */
+export function listNames(resolved: unknown): string[] {
+  if (typeof resolved !== 'object' || resolved === null) return [];
+  return Object.entries(resolved).flatMap(([key, argument]: [string, unknown]) => {
+    if (key === 'Ref' || key === 'Fn::GetAtt') return [argument].flat().join('.');
+    if (key !== 'Fn::Sub') return listNames(argument);
+
+    const [text = '', variables] = [argument].flat();
+    const names = JSON.stringify(text).match(/(?<=\$\{)[\w.]+(?=\})/g) ?? [];
+    return [...names.filter((name) => !Object.hasOwn(toMembers(variables), name)), ...listNames(argument)];
+  });
+}
+
+/** Finds a resource or a parameter by its logical ID. Call it only during validation, when those are final. */
+export function findElement(stack: Stack, logicalId: string): CfnElement | undefined {
+  if (!elementsById.has(stack)) {
+    const all = stack.node.findAll().filter((one) => CfnResource.isCfnResource(one) || one instanceof CfnParameter);
+    const own = all.filter((element) => element.stack === stack);
+    elementsById.set(stack, new Map(own.map((element) => [stack.resolve(element.logicalId), element])));
+  }
+  return elementsById.get(stack)?.get(logicalId);
 }
 
 /** Returns `{ Resources: { <logical ID>: … } }`, with unresolved tokens. aws-cdk-lib has no public API for this. */

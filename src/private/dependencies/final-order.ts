@@ -1,14 +1,13 @@
 /** Adds dependencies during validation, which is the only time at which every other one is known. */
-import { CfnResource, Stack } from 'aws-cdk-lib';
-import { listDependencies, listResources } from './direct-dependencies';
+import { CfnResource } from 'aws-cdk-lib';
+import { listDependencies } from './direct-dependencies';
 import { DependencyGraph } from './earlier-resources';
-import { resolveResource } from '../template-graph';
+import { findElement, resolveResource } from '../template-graph';
 
 /** The logical ID in a `Ref`, an `Fn::GetAtt` or a variable of `Fn::Sub`, as JSON. */
 const LOGICAL_ID = /(?<="Ref":"|"Fn::GetAtt":\[?"|\$\{)[A-Za-z\d]+/g;
 
 const dependencies = new WeakMap<CfnResource, readonly CfnResource[]>();
-const resourcesById = new WeakMap<Stack, ReadonlyMap<string, CfnResource>>();
 
 /** Whether a resource waits for another, directly or not. Call it only during validation. */
 export function waitsInFinalOrder(resource: CfnResource, other: CfnResource): boolean {
@@ -45,16 +44,6 @@ function findByLogicalId(resource: CfnResource): CfnResource[] {
   const { Properties = {}, Metadata = {}, DependsOn = [] } = resolveResource(resource);
   const logicalIds = [...(JSON.stringify([Properties, Metadata]).match(LOGICAL_ID) ?? []), ...[DependsOn].flat()];
 
-  const byId = indexResources(resource.stack);
-  return logicalIds.flatMap((logicalId) => byId.get(logicalId) ?? []);
-}
-
-function indexResources(stack: Stack): ReadonlyMap<string, CfnResource> {
-  const known = resourcesById.get(stack);
-  if (known !== undefined) return known;
-
-  const own = listResources([stack]).filter((resource) => resource.stack === stack);
-  const byId = new Map(own.map((resource) => [String(stack.resolve(resource.logicalId)), resource]));
-  resourcesById.set(stack, byId);
-  return byId;
+  const elements = logicalIds.flatMap((logicalId) => findElement(resource.stack, logicalId) ?? []);
+  return elements.filter((element) => CfnResource.isCfnResource(element));
 }

@@ -1,10 +1,11 @@
 /** Rejects a secret property that `PropertyTypes` cannot mark, because the handler's errors and log would show it. */
+import { CfnResource } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { spellName } from '../../private/checks';
-import { findSecrets } from '../../private/secret-attributes';
+import { findSecrets, findSecretsByLogicalId } from '../../private/secret-attributes';
 import { OutputsInUpdate } from '../../private/secret-marks';
 import { isInSelectedStack } from '../../private/selected-stacks';
-import { addWarning } from '../../private/warnings';
+import { addWarning, addWarningInValidation } from '../../private/warnings';
 
 export function warnOfUnmaskedSecrets(resource: IConstruct, properties: object, outputs?: OutputsInUpdate): void {
   if (outputs === undefined || !isInSelectedStack(resource)) return;
@@ -19,11 +20,23 @@ export function warnOfUnmaskedSecrets(resource: IConstruct, properties: object, 
   }
 }
 
+/** This includes a job's environment, because the task's `version` has a copy of each value that seems harmless. */
+export function warnOfSecretsByLogicalId(resource: IConstruct, cfnResource: CfnResource): void {
+  for (const name of findSecretsByLogicalId(cfnResource)) {
+    addWarningInValidation(
+      resource,
+      'unmaskedProperty',
+      `It refers to the secret ${name} by its logical ID, so errors, the log or Step Functions would show it. Pass ` +
+        `its token instead, such as a parameter's ${spellName('valueAsString')}, also as a variable of Fn.sub.`,
+    );
+  }
+}
+
 function explain(outputs: OutputsInUpdate): string {
   const passName = "pass the secret's name or ARN instead, and read it in the handler.";
   return {
     erased:
-      "It is not masked, because the handler has update: 'replace', and synthesis has found no read. Add a read that " +
+      "It is not masked, because its code has update: 'replace', and synthesis has found no read. Add a read that " +
       'returns every output, and deploy that on its own: after a rollback, the outputs are missing until it succeeds. ' +
       'If there is one, use environment variables, files and packages only inside the methods.',
     unknown:

@@ -10,15 +10,24 @@ import { isPlain } from '../contract/values';
 
 const PASS_A_MAP = 'In Go, pass a map[string]interface{}, which json.Unmarshal can fill,';
 
+export const PASS_A_STRING = 'In Go, pass string(bytes)';
+
+/** The resource inside a ready-made construct would repeat its warning, with a path that the app does not have. */
+const warned = new WeakSet<IConstruct>();
+
 /**
  * @param path the name of the value in the message
  * @param fix what to pass instead
  */
 export function warnOfJsonBytes(scope: IConstruct, path: string, value: unknown, fix = PASS_A_MAP): void {
+  const parent = scope.node.scope;
+  if (parent !== undefined && warned.has(parent)) return;
+
   // A map's iterator also visits the entries that are added meanwhile, and each only once, even in a cycle.
   const paths = new Map([[value, path]]);
   for (const [part, where] of paths) {
     if (spellsJson(part)) {
+      warned.add(scope);
       const problem = `${where} has the bytes of JSON, which are sent as a list of numbers, such as [123,34,…].`;
       addWarning(scope, 'encodedInput', `${problem} ${fix} instead of the result of json.Marshal.`);
     } else if (Array.isArray(part) || isPlain(part)) {

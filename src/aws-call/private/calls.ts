@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 import { checkWithInstalledSdk } from './installed-sdk';
 import { isPlain, toMembers, MAX_DEPTH } from '../../contract/values';
 import { misuse, spellName, spellNames } from '../../private/checks';
-import { warnOfJsonBytes } from '../../private/json-bytes';
+import { PASS_A_STRING, warnOfJsonBytes } from '../../private/json-bytes';
 import { warnOfLostTokens } from '../../private/lost-tokens';
 import { BINARY_PREFIX, MAP_ENTRIES, SentCheck, SentCreate, SentLook } from '../../wire/aws-call';
 import { AwsApiCall, AwsChangeCall, AwsStateCall } from '../aws-api-call';
@@ -57,7 +57,7 @@ export function renderCall(scope: Construct, where: string, call: AnyCall): Sent
 
   const problem = findProblem(sent) ?? checkWithInstalledSdk(sent)[0];
   if (problem !== undefined) throw misuse(scope, `${where}.${problem}`);
-  warnOfJsonBytes(scope, `${where}.parameters`, call.parameters, 'In Go, pass string(bytes)');
+  warnOfJsonBytes(scope, `${where}.parameters`, call.parameters, PASS_A_STRING);
   warnOfLostTokens(scope, { ...others, physicalResourceId: physicalResourceId?.id }, `${where}.`);
 
   return { ...sent, parameters: sent.parameters && toMembers(mapDeeply(sent.parameters, encodeTokenKeys)) };

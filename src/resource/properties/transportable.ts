@@ -2,7 +2,7 @@
 import { Duration, Size, Token } from 'aws-cdk-lib';
 import { Construct, IConstruct } from 'constructs';
 import { isPlain, describeType, MAX_DEPTH } from '../../contract/values';
-import { isPythonApp, spellNames } from '../../private/checks';
+import { isGoApp, isPythonApp, spellCall } from '../../private/checks';
 import { isIntrinsic, isSecret, SECRET_MESSAGE } from '../../private/secrets';
 
 /** The location of a value. */
@@ -82,6 +82,7 @@ function formatRejection(path: string, actual: string, fix: string): string {
 
 function describeRejectedType(value: unknown): string {
   if (value === undefined && isPythonApp()) return 'None';
+  if (value === undefined && isGoApp()) return 'nil';
   if (typeof value === 'number' && Number.isInteger(value)) return `${value}, which has lost precision`;
   const type = describeType(value);
   const hasNoArticle = value === undefined || value === null || typeof value === 'number' || type.startsWith('a ');
@@ -95,9 +96,10 @@ function suggestFix(value: unknown): string {
   if (typeof value === 'bigint' || Number.isInteger(value)) return 'Pass it as a string.';
   if (typeof value === 'number') return 'Pass a finite number or a string.';
   if (typeof value !== 'object') return 'Pass data instead.';
-  if (value instanceof Duration) return spellNames('Pass .toSeconds().');
-  if (value instanceof Size) return spellNames('Pass .toMebibytes().');
+  if (value instanceof Duration) return `Pass .${spellCall('toSeconds')}.`;
+  if (value instanceof Size) return `Pass .${spellCall('toMebibytes')}.`;
   if (value instanceof Date && isPythonApp()) return 'Pass .isoformat().';
+  if (value instanceof Date && isGoApp()) return 'Pass .Format(time.RFC3339).';
   if (value instanceof Date) return 'Pass .toISOString(), and declare it as a string in any contract.';
   if (value instanceof Map) return 'Pass Object.fromEntries(map).';
   if (value instanceof Set) return 'Pass [...set].';

@@ -3,9 +3,9 @@ import { Stack } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as sfn from 'aws-cdk-lib/aws-stepfunctions';
-import { AwsCall, BucketObject, DeployTask, Job, ObjectSource } from '../../../src';
+import { AwsCall, BucketObject, DeployTask, Job, ObjectSource, TypedCustomResource } from '../../../src';
 import { aFunction } from '../deploy-task/support';
-import { aHandler, aStack, removeTemporaryFolders } from '../support';
+import { aHandler, aProvider, aStack, removeTemporaryFolders } from '../support';
 
 afterAll(removeTemporaryFolders);
 
@@ -19,6 +19,12 @@ const invoke: Define = (stack, Payload) =>
     identity: [],
     onUpdate: { service: 'Lambda', action: 'Invoke', parameters: { FunctionName: 'a', Payload } },
     resources: ['*'],
+  });
+const declare: Define = (stack, policy) =>
+  new TypedCustomResource(stack, 'User', {
+    provider: aProvider(stack),
+    resourceType: 'Custom::User',
+    properties: { policy },
   });
 const aStateMachine = (stack: Stack) =>
   new sfn.StateMachine(stack, 'Steps', {
@@ -42,6 +48,21 @@ test("a call's parameter gets a warning until it is a string", () => {
   expect(listWarnings(invoke, JSON.stringify(VALUE))).toEqual([]);
 });
 
+test("a resource's property gets a warning until it is a string", () => {
+  expect(listWarnings(declare, BYTES)).toEqual([expect.stringMatching(/^properties\.policy has .* string\(bytes\)/)]);
+  expect(listWarnings(declare, JSON.stringify(VALUE))).toEqual([]);
+});
+
+test('the resource inside a ready-made construct does not repeat its warning', () => {
+  const write: Define = (stack, policy) => {
+    const bucket = new s3.Bucket(stack, 'B');
+    const source = ObjectSource.json({ policy, bucket: bucket.bucketName });
+    return new BucketObject(stack, 'Object', { bucket, key: 'a', source });
+  };
+
+  expect(listWarnings(write, BYTES)).toEqual([expect.stringContaining('source.policy has the bytes')]);
+});
+
 test.each<[string, Define]>([
   ['job.payload', (stack, payload) => run(stack, Job.lambdaFunction(aFunction(stack), { payload }))],
   ['job.payload.steps[0]', (stack, step) => run(stack, Job.fromHandler(aHandler(), { payload: { steps: [step] } }))],
@@ -60,6 +81,10 @@ test.each<[string, Define]>([
   expect(listWarnings(define, VALUE)).toEqual([]);
 });
 
-test.each([[[]], [[49, 50]], [[123, 34]], [[123 + 256, 125]], [['123', '125']]])('the list %j gets none', (list) => {
-  expect(listWarnings(invoke, list)).toEqual([]);
-});
+test.each([[[]], [[49, 50]], [[22, 80, 123]], [[123, 34]], [[123 + 256, 125]], [['123', '125']]])(
+  'the list %j gets none',
+  (list) => {
+    expect(listWarnings(invoke, list)).toEqual([]);
+    expect(listWarnings(declare, list)).toEqual([]);
+  },
+);

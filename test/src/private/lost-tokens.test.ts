@@ -1,4 +1,4 @@
-/** The strings are what Python 3, Java 17 and .NET write for a token. */
+/** The strings are what Python 3, Go 1.26, Java 17 and .NET write for a token. */
 import { CfnParameter, Stack, Token } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as s3 from 'aws-cdk-lib/aws-s3';
@@ -22,6 +22,9 @@ afterAll(removeTemporaryFolders);
 afterEach(() => delete process.env.JSII_AGENT);
 
 const ADDRESS = '<aws_cdk.Reference object at 0x7fd12a826650>/x';
+const GO = 'go1.26.0/linux/amd64';
+/** A number token in fixed notation. */
+const DIGITS = BigInt(-1.8881545897087498e289);
 const PUT = { service: 'S3', action: 'PutObject', parameters: { Bucket: 'site', Key: 'a' } };
 
 type Define = (stack: Stack) => unknown;
@@ -63,6 +66,12 @@ test.each([
   '-1.9490628022799996E289',
   '-1.8881545897088128E+289',
   '-1,8881545897088128E+289',
+  `db:${DIGITS}`,
+  `${DIGITS}.000000`,
+  DIGITS.toLocaleString('en-US'),
+  `${BigInt(-1.9490628022799996e289)}`,
+  '%!s(*string=0x355da8b59bf0)',
+  '%!d(float64=5432)',
 ])('%s gets a warning', (value) => {
   expect(listWarnings((stack) => aResource(stack, { value }))).toHaveLength(1);
 });
@@ -73,6 +82,52 @@ test.each([-1.5, '-1.5E289', '-1.8881545897087498E28', 'the object at 0x7f', '<a
     expect(listWarnings((stack) => aResource(stack, { value }))).toEqual([]);
   },
 );
+
+test.each([`${-DIGITS}`, `${DIGITS}0`, `${DIGITS / 10n}`, `-${'5'.repeat(290)}`, '100%!', '50%!s(ale)'])(
+  'another long number, or an ordinary "%%!", gets none: %#',
+  (value) => {
+    expect(listWarnings((stack) => aResource(stack, { value }))).toEqual([]);
+  },
+);
+
+test.each([
+  'https://0x355da8b59bf0/x',
+  'user0xc000012348',
+  '&[0x14000123450]',
+  'tls=&{{{0}}}',
+  'db:-9223372036854775808',
+])('%s gets a warning only in a Go app', (value) => {
+  expect(listWarnings((stack) => aResource(stack, { value }))).toEqual([]);
+
+  process.env.JSII_AGENT = GO;
+
+  expect(listWarnings((stack) => aResource(stack, { value }))).toHaveLength(1);
+});
+
+test.each([
+  '0xff8800',
+  '0xfffffff0',
+  '0x355da8b59bf1',
+  '0x0000a8b59bf0',
+  '0x355DA8B59BF0',
+  '0x355da8b59bf0a8b0',
+  '0x52908400098527886e0f7030069857d2e4169ee0',
+  '9223372036854775807',
+])('in a Go app, the ordinary number %s gets none', (value) => {
+  process.env.JSII_AGENT = GO;
+
+  expect(listWarnings((stack) => aResource(stack, { value }))).toEqual([]);
+});
+
+test.each([
+  ['Python/3.13.1', `${DIGITS}`, 'with Token.as_string before'],
+  [GO, `${DIGITS}`, 'with *awscdk.Token_AsString(value, nil) before'],
+  [GO, '0x355da8b59bf0', 'such as with GetAttString, and dereference that: fmt.Sprintf("%s", *value).'],
+])('the fix is in the language of the app: %s', (agent, value, fix) => {
+  process.env.JSII_AGENT = agent;
+
+  expect(listWarnings((stack) => aResource(stack, { value }))).toEqual([expect.stringContaining(fix)]);
+});
 
 test('a token that the CDK recognizes in a string gets none', () => {
   const warnings = listWarnings((stack) => {

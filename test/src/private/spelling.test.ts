@@ -88,6 +88,18 @@ test.each<[string, string, Mistake]>([
 });
 
 test.each<[string, Mistake]>([
+  ['set TotalTimeout', (stack) => aProvider(stack, { timeout: HOUR })],
+  ['Stack/myUser: properties.maxAge', (stack) => aResource(stack, { properties: { maxAge: HOUR } })],
+  ['Pass .ToSeconds(nil).', (stack) => aResource(stack, { properties: { wait: HOUR } })],
+  ['Pass .Format(time.RFC3339).', (stack) => aResource(stack, { properties: { start: new Date(0) } })],
+  ['it is nil', (stack) => aResource(stack, { properties: { names: [undefined] } })],
+])('a Go app gets "%s"', (expected, mistake) => {
+  process.env.JSII_AGENT = 'go1.26.0/linux/amd64';
+
+  expect(captureMessage(() => mistake(aStack()))).toContain(expected);
+});
+
+test.each<[string, Mistake]>([
   ['Stack/myUser: properties.maxAge', (stack) => aResource(stack, { properties: { maxAge: HOUR } })],
   ['it is "myType"', (stack) => aResource(stack, { resourceType: 'myType' })],
   ['metadata.ownerName', (stack) => anObject(stack, { metadata: { ownerName: 'é' } })],

@@ -67,7 +67,7 @@ func TestAnOutputThatIsNotDeclared(t *testing.T) {
 func TestAnOutputOfAnotherType(t *testing.T) {
 	user := newShop(t).user()
 
-	expectMessage(t, []string{"Shop/User", "arn", "getAttNumber", "getAttString"}, func() {
+	expectMessage(t, []string{"Shop/User", "arn", "GetAttNumber", "GetAttString"}, func() {
 		user.GetAttNumber(jsii.String("arn"))
 	})
 }
@@ -75,7 +75,7 @@ func TestAnOutputOfAnotherType(t *testing.T) {
 func TestAPropertyThatCannotBeSent(t *testing.T) {
 	shop := newShop(t)
 
-	expectMessage(t, []string{"Shop/Wait", "properties.for", "Duration", "toSeconds()"}, func() {
+	expectMessage(t, []string{"Shop/Wait", "properties.for", "Duration", "ToSeconds(nil)"}, func() {
 		kit.NewTypedCustomResource(shop.stack, jsii.String("Wait"), &kit.TypedCustomResourceProps{
 			Provider:     shop.provider,
 			ResourceType: jsii.String("Custom::Wait"),

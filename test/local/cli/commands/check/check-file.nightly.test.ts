@@ -71,6 +71,23 @@ test('a file with defineHandler passes behind a ResourceProvider', async () => {
   expect(result.output).toContain('read: Only checkHandler can call a `read` method');
 }, 120_000);
 
+test('a list that spells JSON is checked, although an app would have to acknowledge it', async () => {
+  const file = writeFiles({
+    'index.js': `
+      const fs = require('fs');
+      exports.handler = async ({ RequestType, ResourceProperties: { Name, Config } }) => {
+        if (RequestType === 'Delete') return fs.rmSync(process.env.FOLDER + '/' + Name, { force: true });
+        fs.writeFileSync(process.env.FOLDER + '/' + Name, Config.Text);
+        return { PhysicalResourceId: Name };
+      };`,
+  });
+  const example = '{"Name":"note","Config":{"Text":"first"},"Ports":[91,93]}';
+
+  const result = await checkUpdates(file, '--style', 'relay', '--example', example);
+
+  expect(result).toMatchObject({ code: 0, things: [] });
+}, 120_000);
+
 test.each([
   ['Ctrl+C', constants.signals.SIGINT, false],
   ['two SIGTERMs', constants.signals.SIGTERM, true],

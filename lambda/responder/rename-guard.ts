@@ -136,7 +136,7 @@ function describeConflicts({ pairs, digest, lacksNames }: Conflicts): string {
 
   return (
     `${problem}${others}. The end of the deployment would delete that thing. ` +
-    'If you have renamed, moved or reordered constructs, keep their logical IDs with overrideLogicalId. Or deploy ' +
+    'If you have renamed, moved or reordered constructs, call Things.of(construct).keepLogicalIds. Or deploy ' +
     'the old resource with RemovalPolicy.RETAIN first, and then the new one with it, with rollback on. ' +
     `If the things differ, deploy with -c ${THINGS_DIFFER_KEY}=${digest}. ` +
     'Confirming a real rename deletes the thing, even in a rollback. ' +

@@ -10,7 +10,14 @@ from dataclasses import dataclass, field
 from datetime import datetime, timezone
 from typing import Any, Literal
 
-from ._wire import hash_parts, list_secret_properties, parse_placeholder_id, parse_scalar, restore_properties
+from ._wire import (
+    hash_parts,
+    list_secret_properties,
+    parse_placeholder_id,
+    parse_output_names,
+    parse_scalar,
+    restore_properties,
+)
 
 RequestType = Literal["Create", "Update", "Delete"]
 
@@ -46,6 +53,9 @@ class Event:
     old_properties: dict[str, object]
     secret_properties: list[object] = field(repr=False)
     output_names: tuple[str, ...]
+    declared: tuple[str, ...]
+    """What `Things` declares in the new properties."""
+    old_declared: tuple[str, ...]
     """The outputs that the stack declares."""
     idempotency_token: str
     sent_at: float
@@ -94,7 +104,9 @@ def parse_event(request: Mapping[str, Any], poll: Mapping[str, Any] | None) -> E
         properties=restore_properties(sent),
         old_properties=restore_properties(old),
         secret_properties=[*list_secret_properties(sent), *list_secret_properties(old)],
-        output_names=tuple(filter(None, str(sent.get("OutputNames", "")).split(","))),
+        output_names=parse_output_names(sent),
+        declared=parse_output_names(sent, are_declarations=True),
+        old_declared=parse_output_names(old, are_declarations=True),
         idempotency_token=hash_parts(*(request[name] for name in ADDRESS))[:_TOKEN_LENGTH],
         sent_at=sent_at,
         expires_at=sent_at + (seconds if 1 <= seconds <= MAX_SERVICE_TIMEOUT_SECONDS else MAX_SERVICE_TIMEOUT_SECONDS),

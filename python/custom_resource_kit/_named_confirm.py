@@ -8,7 +8,9 @@ from __future__ import annotations
 import re
 import time
 from collections.abc import Callable, Iterator
+from contextvars import copy_context
 from dataclasses import dataclass, replace
+from threading import Thread
 
 from ._changes import fold_spelling
 from ._denied import LAST_ATTEMPT_SECONDS, PROPAGATION_SECONDS
@@ -18,7 +20,9 @@ from ._named_reasons import (
     describe_hidden_thing,
     describe_kept_thing,
     describe_overwritten_mark,
+    describe_two_names,
     describe_unmarked_thing,
+    describe_unmoved_thing,
     describe_unseen_mark,
     describe_vanished_thing,
     describe_wrong_mark,
@@ -36,6 +40,7 @@ CONFLICT_WORDS = (
 """Those of lambda/shared/conflict.ts. They are a guess, so they only prevent a deletion."""
 
 _SHORT_WAIT_SECONDS = 10  # For what may never happen.
+_BRIEF_LOOKUP_SECONDS = 3
 _FIRST_PAUSE_SECONDS = 0.1
 _MAX_PAUSE_SECONDS = 5
 
@@ -74,6 +79,35 @@ def apply_to_missing(target: Target) -> Result:
     except RequestError:
         wait_for_cleanup(target)
         raise
+
+
+def is_missing(old: Target) -> bool:
+    return _look_up_briefly(old) == _Lookup()
+
+
+def expect_two_things(target: Target, old: Target, result: Result) -> None:
+    """Raises if the missing old thing has appeared with the new one. The cleanup would delete that."""
+    is_hidden = result.pending is not None and not look_up(target).existing
+    if is_hidden or _look_up_briefly(old).existing:
+        raise RequestError(describe_two_names(target.name, old.name, target.changed))
+
+
+def apply_to_taken(target: Target, existing: Existing) -> Result:
+    """Calls `apply` for a thing that the stack declares as moved or adopted."""
+    result = target.apply(existing)
+    if result.pending is None:
+        confirm_taken(target)
+    return result
+
+
+def confirm_taken(target: Target) -> None:
+    """Fails in doubt, because only the new mark keeps the predecessor from deleting the thing."""
+    last = _wait_for(target, PROPAGATION_SECONDS, _is_own)
+    if not last.is_own:
+        target.request._checkpoints.clear()
+        target.request._spared.clear()
+        cause = "" if last.error is None else f" {_describe_error(last.error)}"
+        raise RequestError(describe_unmoved_thing(target.name) + cause)
 
 
 def _explain_failure(target: Target, error: Exception) -> str | None:
@@ -197,7 +231,7 @@ def _wait_for(target: Target, limit: float, is_settled: Callable[[Existing | Non
     allowed = min(limit, left / 3) if request._may_wait else 0
 
     paused = 0.0
-    last = first = _look_up(target)
+    last = first = look_up(target)
     while True:
         # Any other error may pass.
         if isinstance(last.error, InvalidFound) or (last.error is None and is_settled(last.existing)):
@@ -212,10 +246,19 @@ def _wait_for(target: Target, limit: float, is_settled: Callable[[Existing | Non
         pause = min(paused + _FIRST_PAUSE_SECONDS, _MAX_PAUSE_SECONDS, allowed - waited)
         time.sleep(pause)
         paused += pause
-        last = replace(_look_up(target), first=first)
+        last = replace(look_up(target), first=first)
 
 
-def _look_up(target: Target) -> _Lookup:
+def _look_up_briefly(target: Target) -> _Lookup:
+    """For a server that may be gone. It needs a thread, because a C library such as libpq ignores signals."""
+    lookups = [_Lookup(error=TimeoutError())]
+    thread = Thread(target=copy_context().run, args=[lambda: lookups.append(look_up(target))], daemon=True)
+    thread.start()
+    thread.join(_BRIEF_LOOKUP_SECONDS)
+    return lookups[-1]
+
+
+def look_up(target: Target) -> _Lookup:
     try:
         return _Lookup(existing=target.find_once())
     except Exception as error:

@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from typing import Literal
 
 from ._update import IN_A_ROLLBACK
+from ._wire import is_mark
 
-MarkKind = Literal["this ID", "plain", "another ID", "another owner", "none"]
-"""Whose mark a thing has. The first three are this resource's. A plain mark comes from a `Handler`, and shows no ID."""
+MarkKind = Literal["this ID", "plain", "shared", "another ID", "another owner", "none"]
+"""Whose mark a thing has. A plain mark comes from this resource's `Handler`, and shows no ID."""
 
+_LONG_MARK = re.compile(r"(arn:[\w-]+:cloudformation:([\w-]+):(\d+):stack/)([\w-]+)/[\w-]+/(\w+)")
 _UNCHANGED = "Nothing was changed."
 _STORE_SAFELY = (
     "Store owner or short_owner where no property or stack tag overwrites it, and the service keeps it as it is."
 )
-_RETAIN_ADOPTED = "Then deploy this resource with RemovalPolicy.RETAIN, or a rollback deletes the thing."
+_ADD_ADOPT = "add Things.of(resource).adopt()"
+_IF_RENAMED = "If you have renamed the construct, call Things.of(construct).keepLogicalIds with its old path."
 _IF_UNUSED = "If it is new and unused after the rollback, delete it yourself."
 
 
@@ -24,6 +28,8 @@ class Obstacle:
 
     name: str
     kind: MarkKind
+    holder: str | None
+    """None unless the thing's mark is that of a resource. It is empty for a short mark."""
     mark: str
     """The mark with which the resource would accept the thing."""
     changed: list[str]
@@ -32,31 +38,37 @@ class Obstacle:
 
 def describe_taken_name(obstacle: Obstacle) -> str:
     """The thing is in the way of a Create or a replacement."""
-    problem = f'"{obstacle.name}" already exists, and {_describe_mark(obstacle.kind)}. {_UNCHANGED}'
-    set_mark = f"set its mark to {obstacle.mark}. {_RETAIN_ADOPTED}"
-    if obstacle.kind == "another owner":
-        # The old resource's handler may delete the thing without testing its mark.
-        move = f"To move it here, deploy its old resource with RemovalPolicy.RETAIN, and {set_mark}"
-        return f"{problem} Choose another name. If you have renamed the construct, keep its logical ID. {move}"
+    problem = f'"{obstacle.name}" already exists, and {_describe_mark(obstacle)}. {_UNCHANGED}'
+    if obstacle.kind == "another owner" and obstacle.holder is not None:
+        return f"{problem} Choose another name. {_IF_RENAMED} Only to move that resource here, call movedFrom."
 
-    if obstacle.kind != "none" and obstacle.changed:
+    if obstacle.kind == "another ID" and obstacle.changed:
         return f"{problem} {_describe_rename_fix(obstacle)}"
-    return f"{problem} Choose another name. To adopt it instead, {set_mark}"
+    return f"{problem} Choose another name. If nothing else manages the thing, {_ADD_ADOPT} along with its name."
 
 
 def describe_taken_name_without_mark(name: str, changed: list[str]) -> str:
     """The same for a handler without marks, which cannot tell whose the thing is."""
     # For a new host name of the same server, another name would replace the live thing.
     fix = (
-        "The service may take the old and the new name for one, as with two host names of one server. "
-        f"If so, restore {' and '.join(changed)}. Otherwise, choose another name."
+        f"{_describe_same_server(changed)} Otherwise, choose another name."
         if changed
-        else "Choose another name. If you have renamed the construct, keep its logical ID."
+        else f"Choose another name. {_IF_RENAMED} To move it, call movedFrom, and keep the old resource with "
+        "RemovalPolicy.RETAIN. Without a mark, adopt takes a thing only in an Update."
     )
     return (
         f'"{name}" already exists. {_UNCHANGED} {fix} '
         "Delete the thing only if a failed deployment has created it, and nothing uses it."
     )
+
+
+def describe_two_names(name: str, old: str, changed: list[str]) -> str:
+    """The old thing of a replacement without marks was missing before `apply`."""
+    return f'"{old}" was missing, and may now be "{name}", which was not deleted. {_describe_same_server(changed)}'
+
+
+def describe_unmoved_thing(name: str) -> str:
+    return f'find does not show the new mark on "{name}", which was not deleted. Store the mark in every apply.'
 
 
 def describe_other_name(name: str, thing_id: str) -> str:
@@ -82,9 +94,10 @@ def describe_ambiguous_name(obstacle: Obstacle) -> str:
 
 def describe_lost_mark(obstacle: Obstacle) -> str:
     """The thing of an Update in place has lost its mark, or another thing has taken its name."""
-    fix = f"If it is this resource's thing, set its mark to {obstacle.mark}."
+    adopt = f"{_ADD_ADOPT}, or " if obstacle.kind != "another owner" or obstacle.holder is None else ""
+    fix = f"If it is this resource's thing, {adopt}set its mark to {obstacle.mark}."
     cause = "Remove any tag or property that overwrites the mark."
-    return f'"{obstacle.name}" {_describe_mark(obstacle.kind)}. {_UNCHANGED} {fix} {cause} {IN_A_ROLLBACK}'
+    return f'"{obstacle.name}" {_describe_mark(obstacle)}. {_UNCHANGED} {fix} {cause} {IN_A_ROLLBACK}'
 
 
 def describe_invalid_name(name: str, value: object) -> str:
@@ -95,11 +108,15 @@ def describe_invalid_name(name: str, value: object) -> str:
     )
 
 
-def describe_skipped_delete(name: str, thing_id: str, kind: MarkKind | None) -> str:
-    """:param kind: None for a handler without marks"""
-    if kind is None:
+def describe_skipped_delete(name: str, thing_id: str, obstacle: Obstacle | None) -> str:
+    """:param obstacle: None for a handler without marks"""
+    if obstacle is None:
         return f'"{name}" was not deleted, because this resource\'s thing is "{thing_id}". That may be orphaned.'
-    return f'"{name}" was not deleted, because it {_describe_mark(kind)}. It may be orphaned.'
+    return f'"{name}" was not deleted, because it {_describe_mark(obstacle)}. It may be orphaned.'
+
+
+def describe_shared_thing(name: str) -> str:
+    return f'"{name}" was kept because of movedFrom or adopt. Unless another resource has it, it is orphaned.'
 
 
 def describe_unseen_mark(name: str, cause: str = "Store owner or short_owner in apply.") -> str:
@@ -147,16 +164,33 @@ def describe_conflict(name: str, *, has_own_mark: bool) -> str:
     return f'"{name}" may exist, although find did not return it. Nothing was deleted.'
 
 
-def _describe_mark(kind: MarkKind) -> str:
-    if kind == "none":
-        return "has no ownership mark"
-    return "has another owner's mark" if kind == "another owner" else "has this resource's mark for another name"
+def describe_holder(mark: str | None, stack_id: str) -> str | None:
+    """Names the resource of a long mark, with its account and Region if they are not those of this stack."""
+    if not is_mark(mark):
+        return None
+    if not (match := _LONG_MARK.fullmatch(str(mark))):
+        return ""
+
+    prefix, region, account, stack, logical_id = match.groups()
+    place = "" if stack_id.startswith(prefix) else f" of the account {account} in {region}"
+    return f", that of {logical_id} in the stack {stack}{place}"
+
+
+def _describe_mark(obstacle: Obstacle) -> str:
+    if obstacle.kind == "another owner":
+        return f"has another owner's mark{obstacle.holder or ''}"
+    return "has no ownership mark" if obstacle.kind == "none" else "has this resource's mark for another name"
 
 
 def _describe_rename_fix(obstacle: Obstacle) -> str:
-    """If the current thing got the new mark, a rollback would delete it."""
-    changed = " and ".join(obstacle.changed)
     return (
-        f"The service may take both names for one. Restore {changed}, or choose a name that is free. "
-        f"Only if it is a separate thing, such as a restored copy, set its mark to {obstacle.mark}. {_RETAIN_ADOPTED}"
+        f"The service may take both names for one. Restore {' and '.join(obstacle.changed)}, or choose a name that is "
+        f"free. To use the thing under the new name, {_ADD_ADOPT}."
+    )
+
+
+def _describe_same_server(changed: list[str]) -> str:
+    return (
+        "The service may take the old and the new name for one, as with two host names of one server. "
+        f"If so, restore {' and '.join(changed)}, or {_ADD_ADOPT}."
     )

@@ -10,7 +10,7 @@ from ._failure import RequestError, log
 from ._named_reasons import MarkKind
 from ._request import Found, Request, Result
 from ._response import expect_result, find_id
-from ._wire import is_plain_mark
+from ._wire import ADOPT, ADOPTED, MOVED_FROM, OLD_IS_RETAINED, SHARED, bind_mark, is_mark, is_plain_mark, shorten_mark
 
 
 class InvalidFound(RequestError):
@@ -26,7 +26,7 @@ class Existing:
     mark: str | None
     kind: MarkKind
     is_own: bool
-    """Whether the resource may change and delete the thing under the target's ID."""
+    """Whether the resource may change the thing under the target's ID, and unless it is shared, delete it."""
 
 
 @dataclass(frozen=True)
@@ -53,21 +53,62 @@ class Target:
         wanted = self.request._wanted
         return self.thing_id == self.name or wanted.is_shown_by(wanted.event.physical_id)
 
+    @property
+    def is_declared(self) -> bool:
+        return bool(self.request._wanted.event.declared)
+
     def bind_marks(self, mark: str | None = None) -> Request[Any]:
-        """The request for the author's functions. A plain mark stays, because a rollback may restore its code."""
-        bound_id = None if self._classify_mark(mark) == "plain" else self.thing_id
-        return replace(self.request, physical_resource_id=self.thing_id, _bound_id=bound_id, _is_named=True)
+        """The request for the author's functions. lambda/runtime/define/named/marks.ts has the rules."""
+        request = replace(self.request, physical_resource_id=self.thing_id, _is_named=True)
+        if is_plain_mark(mark, request.owner):
+            return request
+
+        predecessor = self._find_predecessor(mark)
+        is_shared = predecessor or (self._is_bound(mark, request.owner, SHARED) and not self._adds_adopt)
+        unshared = ADOPTED if ADOPT in request._wanted.event.declared else ""
+        return replace(request, _predecessor=predecessor, _bound_id=self.thing_id + (SHARED if is_shared else unshared))
 
     def _classify_mark(self, mark: str | None) -> MarkKind:
         if not mark:
             return "none"
+
+        # The Update that removes a declaration still needs it.
+        owner, event = self.request.owner, self.request._wanted.event
+        either = event.declared + event.old_declared
+        if any(self._is_bound(mark, holder, SHARED) for holder in (owner, *self._list_predecessors(either))):
+            return "shared"
+        if self._is_bound(mark, owner, ADOPTED):
+            return "shared" if ADOPT in either else "none"
+
         if not self.request.owns(mark):
             return "another owner"
-        if is_plain_mark(mark, self.request.owner):
+        if is_plain_mark(mark, owner):
             return "plain"
+        return "this ID" if self._is_bound(mark, owner, "") else "another ID"
 
-        bound = self.bind_marks()
-        return "this ID" if mark in (bound.owner, bound.short_owner) else "another ID"
+    def may_take(self, mark: str | None = None) -> bool:
+        """Whether the stack declares that the resource takes a thing with this mark."""
+        if not self.has_mark and self.request.request_type == "Create":
+            return OLD_IS_RETAINED in self.request._wanted.event.declared
+        if is_mark(mark) and not self.request.owns(mark):
+            return self._find_predecessor(mark) is not None
+        return self._adds_adopt
+
+    @property
+    def _adds_adopt(self) -> bool:
+        event = self.request._wanted.event
+        return ADOPT in event.declared and ADOPT not in event.old_declared
+
+    def _find_predecessor(self, mark: str | None) -> str | None:
+        declared = self._list_predecessors(self.request._wanted.event.declared)
+        return next((one for one in declared for end in ("", SHARED, ADOPTED) if self._is_bound(mark, one, end)), None)
+
+    def _list_predecessors(self, declared: tuple[str, ...]) -> list[str]:
+        addresses = [entry.removeprefix(MOVED_FROM) for entry in declared if entry.startswith(MOVED_FROM)]
+        return [f"{self.request.stack_id.split('/')[0]}/{one.replace('/', '/uuid/', 1)}" for one in addresses]
+
+    def _is_bound(self, mark: str | None, holder: str, suffix: str) -> bool:
+        return mark in (bind_mark(plain, self.thing_id + suffix) for plain in (holder, shorten_mark(holder)))
 
     def suggest_mark(self, mark: str | None) -> str:
         """Returns the mark for this ID, in the form that the thing has, or else in the form that fits every field."""
@@ -87,7 +128,7 @@ class Target:
 
         mark = _parse_mark(found)
         kind = self._classify_mark(mark)
-        return Existing(found, mark, kind, kind in ("this ID", "plain"))
+        return Existing(found, mark, kind, kind in ("this ID", "plain", "shared"))
 
     def apply(self, existing: Existing | None) -> Result:
         return self.expect_result(self.call_apply(existing))

@@ -88,6 +88,7 @@ class Request(Generic[P]):
     _may_retry: bool = field(default=True, repr=False)
     _is_named: bool = field(default=False, repr=False)
     _bound_id: str | None = field(default=None, repr=False)
+    _predecessor: str | None = field(default=None, repr=False)
 
     @property
     def owner(self) -> str:
@@ -95,7 +96,7 @@ class Request(Generic[P]):
 
         A `NamedHandler` tests it for you. Its marks also show the thing's ID.
         """
-        return self._bind(f"{self.stack_id}/{self.logical_resource_id}")
+        return self._bind(self._predecessor or f"{self.stack_id}/{self.logical_resource_id}")
 
     @property
     def short_owner(self) -> str:
@@ -112,7 +113,7 @@ class Request(Generic[P]):
     def owns(self, mark: object) -> bool:
         """Whether a mark, in any form, is this resource's. That includes an earlier stack with the same name."""
         self._tested_marks.append(mark)
-        return matches_mark(mark, self.owner)
+        return matches_mark(mark, f"{self.stack_id}/{self.logical_resource_id}")
 
     def checkpoint(self, physical_resource_id: str) -> str:
         """Records that you have just created a thing, and returns its ID. If a later step fails, it is deleted.

@@ -32,6 +32,17 @@ _SHORT_MARK_LENGTH = 32
 _RESOURCE_LENGTH = 24  # The digits of a short mark that show the resource, whether or not the mark is bound.
 _BINDING_LENGTH = 8
 
+SHARED, ADOPTED = "~~shared", "~~adopted"
+"""Appended to the ID, these bind the mark of a thing that is being moved or adopted."""
+
+ADOPT, MOVED_FROM, OLD_IS_RETAINED, _RERUN_ON = "#adopt", "#from=", "#retained", "#rerun="
+"""The entries of src/wire/declarations.ts."""
+
+
+def parse_output_names(sent: Mapping[str, object], *, are_declarations: bool = False) -> tuple[str, ...]:
+    entries = str(sent.get("OutputNames", "")).partition(_RERUN_ON)[0].split(",")
+    return tuple(entry for entry in entries if entry and entry.startswith("#") == are_declarations)
+
 
 def restore_properties(sent: Mapping[str, object]) -> dict[str, object]:
     """Returns a request's properties with the types that they have in the stack. CloudFormation sends only strings."""
@@ -226,6 +237,11 @@ def is_plain_mark(stored: object, mark: str) -> bool:
     if _SHORT_MARK.fullmatch(stored):
         return stored == shorten_mark(mark)
     return not re.search(r"/[0-9a-f]{8}/[^/]+$", stored)
+
+
+def is_mark(stored: str | None) -> bool:
+    """Whether a stored value is the mark of any resource, rather than a person's comment."""
+    return stored is not None and (bool(_SHORT_MARK.fullmatch(stored)) or ":cloudformation:" in stored)
 
 
 def _strip_stack_uuid(mark: str) -> str:

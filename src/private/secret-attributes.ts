@@ -49,8 +49,8 @@ export function findSecrets(value: unknown, scope: IConstruct): FoundReference[]
 }
 
 /** Finds the secrets that a resource names without a reference, as `Fn.ref`, `Fn.sub` and an override can. */
-export function findSecretsByLogicalId(resource: CfnResource): string[] {
-  const names = new Set(listNames(resolveKeepingReferences(resource, resource, new Map())));
+export function findSecretsByLogicalId(resource: CfnResource, value: CfnResource | string = resource): string[] {
+  const names = new Set(listNames(resolveKeepingReferences(value, resource, new Map())));
   return [...names].filter((name) => {
     const [logicalId = '', ...attribute] = name.split('.');
     const target = findElement(resource.stack, logicalId);

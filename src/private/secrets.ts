@@ -93,7 +93,7 @@ function findParameter(value: unknown, parameters: ReadonlyMap<string, string>):
   return [...parameters].find(([name]) => json.includes(JSON.stringify({ Ref: name })))?.[1];
 }
 
-function containsSecret(value: unknown): boolean {
+export function containsSecret(value: unknown): boolean {
   return SECRET_REFERENCE.test(typeof value === 'string' ? value : JSON.stringify(value));
 }
 

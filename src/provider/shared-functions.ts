@@ -143,6 +143,10 @@ export function markAsShared(provider: IConstruct): void {
   sharedProviders.add(provider);
 }
 
+export function isShared(provider: IConstruct): boolean {
+  return sharedProviders.has(provider);
+}
+
 /** Lists the responders in a scope, the providers behind its ready-made resources, and the fronts of its relays. */
 export function listSharedFunctions(scope: IConstruct): IConstruct[] {
   const found = scope.node

@@ -18,6 +18,10 @@ const SHORT_MARK_LENGTH = 32;
 const RESOURCE_LENGTH = 24;
 const BINDING_LENGTH = 8;
 
+/** Appended to the ID, which cannot contain `~~`, these bind the mark of a thing that is being moved or adopted. */
+export const SHARED = '~~shared';
+export const ADOPTED = '~~adopted';
+
 export function formatMark({ stackId, logicalId }: ResourceAddress): string {
   return `${stackId}/${logicalId}`;
 }
@@ -46,6 +50,11 @@ export function isPlainMark(stored: unknown, mark: string): boolean {
   if (typeof stored !== 'string' || !matchesMark(stored, mark)) return false;
   if (SHORT_MARK.test(stored)) return stored === shortenMark(mark);
   return !/[/][0-9a-f]{8}[/][^/]+$/.test(stored);
+}
+
+/** Whether a stored value is the mark of any resource, rather than a person's comment. */
+export function isMark(stored = ''): boolean {
+  return SHORT_MARK.test(stored) || stored.includes(':cloudformation:');
 }
 
 /**

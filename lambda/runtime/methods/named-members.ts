@@ -7,6 +7,9 @@ export interface NamedMembers {
   readonly oldGiven: readonly string[];
   /** Whether the request's physical ID shows that its thing was created with the new `replaceOn` values. */
   readonly isIdOfValues: boolean;
+  /** What `Things` declares in the new and in the old properties. */
+  readonly declared: readonly string[];
+  readonly oldDeclared: readonly string[];
   sleep(ms: number): Promise<void>;
 }
 

@@ -12,6 +12,7 @@ import {
   NOTHING_CREATED,
   UNKNOWN,
 } from '../../../src/wire';
+import { parseOutputNames } from '../../../src/wire/declarations';
 import { expectTimeToPoll, type PendingWork } from '../../shared/protocol/poll';
 import {
   buildFailedResponse,
@@ -21,7 +22,7 @@ import {
   type Response,
 } from '../../shared/protocol/response';
 import { formatError, failWith, joinSentences } from '../../shared/reason';
-import { countJsonBytes, isNonEmptyString, toRecord } from '../../shared/values';
+import { countJsonBytes, toRecord } from '../../shared/values';
 import { canReplace } from '../things/identity';
 import { formatPhysicalId, type History } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types/requests';
@@ -164,11 +165,11 @@ export class Outcome {
       definition,
       log,
     } = this.#context;
-    const { OutputNames } = toRecord(ResourceProperties);
     // With a contract, missing outputs have already been reported.
-    if (definition.contract || !isNonEmptyString(OutputNames)) return;
+    if (definition.contract) return;
 
-    const missing = OutputNames.split(',').filter((name) => !returned.includes(name));
+    const { outputs } = parseOutputNames(toRecord(ResourceProperties).OutputNames);
+    const missing = outputs.filter((name) => !returned.includes(name));
     if (missing.length === 0) return;
     const got = returned.length === 0 ? 'no outputs' : `only ${returned.join(', ')}`;
     log.warn(`The stack declares the outputs ${missing.join(', ')}, but the handler returned ${got}.`);

@@ -46,11 +46,10 @@ function findRenamedCallHint(events: readonly StackEvent[]): string | undefined 
   const removed = listCalls('DELETE_COMPLETE').filter((id) => !listCalls('UPDATE_COMPLETE').includes(id));
   if (created.length === 0 || removed.length === 0) return undefined;
 
-  const oldId = removed.length === 1 ? `'${removed[0]}'` : 'its old ID';
   return (
     `Created: ${created.join(', ')}. Deleted: ${removed.join(', ')}. If that is a renamed construct, any onDelete ` +
-    `has deleted its thing. To keep the thing on AWS, call overrideLogicalId(${oldId}) on its CfnResource before you ` +
-    'deploy there. Locally, start with a new state file.'
+    'has deleted its thing. To keep the thing on AWS, call Things.of(construct).keepLogicalIds with its old path before ' +
+    'you deploy there. Locally, start with a new state file.'
   );
 }
 

@@ -11,6 +11,8 @@ import type { NamedFile } from '../shared/asset-files';
 export interface HandlerForm {
   readonly deletesOnlyOwnThing: boolean;
   readonly usesApply: boolean;
+  readonly updatesInPlace: boolean;
+  readonly hasMark?: boolean;
 }
 
 /** An assignment to a name at the start of a line, with the name of what it calls, as in `handler = kit.Handler[P](`. */
@@ -41,7 +43,12 @@ export function noteHandlerForm(provider: IConstruct, source: PythonSource, file
   const deleting = handlers.find((methods) => methods.includes('delete'));
   if (!deletesOnlyOwnThing && deleting === undefined) return;
 
-  formsByProvider.set(provider, { deletesOnlyOwnThing, usesApply: deleting?.includes('apply') ?? false });
+  formsByProvider.set(provider, {
+    deletesOnlyOwnThing,
+    usesApply: deleting?.includes('apply') ?? false,
+    updatesInPlace: isOnly('NamedHandler') || handlers.flat().some((method) => ['apply', 'update'].includes(method)),
+    hasMark: isOnly('NamedHandler') ? !/\bhas_mark *=(?! *True)/.test(entry) : undefined,
+  });
 }
 
 export function findPythonForm(provider: IConstruct): HandlerForm | undefined {

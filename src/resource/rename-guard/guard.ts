@@ -61,6 +61,10 @@ export function guardRenames(resource: CfnResource, describeThing: DescribeThing
   });
 }
 
+export function isGuarded(resource: CfnResource): boolean {
+  return descriptions.get(resource) !== undefined;
+}
+
 function findOutermostResponder({ nestedStackParent, node }: Stack): Construct | undefined {
   const outer = nestedStackParent && findOutermostResponder(nestedStackParent);
   const own = node.tryFindChild(RESPONDER_ID);

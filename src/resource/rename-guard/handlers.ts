@@ -67,7 +67,7 @@ export function claimHandlersThing(resource: CfnResource, naming: Naming): void 
 }
 
 /** Lists the handlers that may get the resource's requests in any environment, with undefined for an unknown one. */
-function listForms({ provider, resourceType }: Naming): (HandlerForm | undefined)[] {
+export function listForms({ provider, resourceType }: Naming): (HandlerForm | undefined)[] {
   return findKnownHandlers(provider).flatMap((handlers): readonly (HandlerForm | undefined)[] => {
     const selected = selectHandlers(handlers, resourceType);
     return selected.length > 0 ? selected : [findPythonForm(provider)];

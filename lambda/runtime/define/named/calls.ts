@@ -30,7 +30,7 @@ export interface Existing {
   readonly found: unknown;
   readonly mark?: string;
   readonly kind: MarkKind;
-  /** Whether the resource may change and delete the thing under the target's ID. */
+  /** Whether the resource may change the thing under the target's ID, and unless it is shared, delete it. */
   readonly isOwn: boolean;
 }
 
@@ -48,7 +48,7 @@ export async function findOnce(target: Target): Promise<Existing | undefined> {
 
   const mark = parseMark(found);
   const kind = classifyMark(request, id, mark);
-  return { found, mark, kind, isOwn: kind === 'this ID' || kind === 'plain' };
+  return { found, mark, kind, isOwn: ['this ID', 'plain', 'shared'].includes(kind) };
 }
 
 /** Whether the physical ID shows that its thing has the target's name. Without a mark, nothing else can. */

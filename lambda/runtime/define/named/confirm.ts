@@ -1,16 +1,20 @@
 /** Calls `apply`, and confirms with `find` what it has done. python/custom_resource_kit/_named_confirm.py has the same rules. */
 import { callApply, InvalidFound, listChangedNames, type Existing, type Target } from './calls';
+import { locate } from './locate';
+import { mayTakeUnmarked } from './marks';
 import {
   describeConflict,
   describeHiddenThing,
   describeKeptThing,
   describeOverwrittenMark,
+  describeTwoNames,
   describeUnmarkedThing,
+  describeUnmovedThing,
   describeUnseenMark,
   describeVanishedThing,
   describeWrongMark,
 } from './reasons';
-import { SHORT_WAIT_MS, waitFor } from './wait';
+import { lookUp, lookUpBriefly, SHORT_WAIT_MS, waitFor } from './wait';
 import { sha256 } from '../../../../src/wire/hash';
 import { reportsConflict } from '../../../shared/conflict';
 import { PROPAGATION_MS, readStatus } from '../../../shared/denied';
@@ -27,6 +31,37 @@ export async function applyToMissing(target: Target): Promise<unknown> {
   return callApply(target, undefined).catch(async (error: unknown) => {
     throw target.hasMark ? await explainFailure(target, error) : error;
   });
+}
+
+/** Returns the old thing of a replacement without marks, if it is known to be missing. */
+export async function findMissingOld(target: Target): Promise<Target | undefined> {
+  const { hasMark, request } = target;
+  if (hasMark || listChangedNames(target).length === 0 || mayTakeUnmarked(request)) return undefined;
+
+  const old = locate(target, { ...request, properties: request.oldProperties });
+  const { existing, failure } = old ? await lookUpBriefly(old) : {};
+  return existing || failure ? undefined : old;
+}
+
+/** @throws if the missing old thing has appeared with the new one. Both are then one, which the cleanup would delete */
+export async function expectTwoThings(target: Target, old: Target, result: unknown): Promise<void> {
+  // Until the new name shows, a lookup of the old one proves nothing, and no poll knows that it was missing.
+  const isHidden = isPending(result) && !(await lookUp(target)).existing;
+  const mayBeOne = isHidden || (await lookUpBriefly(old)).existing;
+  if (mayBeOne) throw new ThingKept(describeTwoNames(target.name, old.name, listChangedNames(target)));
+}
+
+/** Calls `apply` for a thing that the stack declares as moved or adopted. */
+export async function applyToTaken(target: Target, existing: Existing): Promise<unknown> {
+  const result = await callApply(target, existing);
+  if (!isPending(result)) await confirmTaken(target);
+  return result;
+}
+
+/** Fails in doubt, because only the new mark keeps the predecessor from deleting the thing. */
+export async function confirmTaken(target: Target): Promise<void> {
+  const { existing, failure } = await waitFor(target, PROPAGATION_MS, isShownAsOwn);
+  if (!existing?.isOwn) throw new ThingKept(describeUnmovedThing(target.name), { cause: failure?.error });
 }
 
 /**

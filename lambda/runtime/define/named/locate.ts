@@ -40,7 +40,9 @@ export async function findDeployed(target: Target): Promise<{ target: Target; ex
   const earlier = existing?.isOwn ? undefined : locateByOldDefaults(target);
 
   const deployed = earlier && (await callFind(earlier));
-  return earlier && deployed?.kind === 'this ID' ? { target: earlier, existing: deployed } : { target, existing };
+  return earlier && deployed?.isOwn && deployed.kind !== 'plain'
+    ? { target: earlier, existing: deployed }
+    : { target, existing };
 }
 
 /** A thing that is being deleted may be gone already. The poll must then not turn to another owner's. */

@@ -1,6 +1,7 @@
 /** The messages about a named thing. python/custom_resource_kit/_named_reasons.py has the same ones. */
 import type { Target } from './calls';
 import type { MarkKind } from './marks';
+import { isMark } from '../../../../src/wire/ownership-mark';
 import {
   DELETE_SKIPPED,
   HAS_NO_MARK,
@@ -14,30 +15,33 @@ import {
 export interface Obstacle {
   readonly name: string;
   readonly kind: MarkKind;
+  /** Undefined unless the thing's mark is that of a resource. It is empty for a short mark. */
+  readonly holder: string | undefined;
   /** The mark with which the resource would accept the thing. */
   readonly mark: string;
   /** The `replaceOn` properties that the request changes. */
   readonly changed: readonly string[];
 }
 
+const LONG_MARK = /^(arn:[\w-]+:cloudformation:([\w-]+):(\d+):stack[/])([\w-]+)[/][\w-]+[/](\w+)$/;
+
 const UNCHANGED = 'Nothing was changed.';
 const STORE_SAFELY =
   'Store owner or shortOwner where no property or stack tag overwrites it, and the service keeps it as it is.';
-const RETAIN_ADOPTED = 'Then deploy this resource with RemovalPolicy.RETAIN, or a rollback deletes the thing.';
+const ADD_ADOPT = 'add Things.of(resource).adopt()';
+const IF_RENAMED = 'If you have renamed the construct, call Things.of(construct).keepLogicalIds with its old path.';
 const IF_UNUSED = 'If it is new and unused after the rollback, delete it yourself';
 
 /** The thing is in the way of a Create or a replacement. */
-export function describeTakenName({ name, kind, mark, changed }: Obstacle): string {
-  const problem = `"${name}" already exists, and ${describeMark(kind)}. ${UNCHANGED}`;
-  if (kind === 'another owner') {
-    // The old resource's handler may delete the thing without testing its mark.
-    const move = `To move it here, deploy its old resource with RemovalPolicy.RETAIN, and set its mark to ${mark}.`;
-    const rename = 'If you have renamed the construct, keep its logical ID.';
-    return `${problem} Choose another name. ${rename} ${move} ${RETAIN_ADOPTED}`;
+export function describeTakenName(obstacle: Obstacle): string {
+  const { name, kind, holder, changed } = obstacle;
+  const problem = `"${name}" already exists, and ${describeMark(obstacle)}. ${UNCHANGED}`;
+  if (kind === 'another owner' && holder !== undefined) {
+    return `${problem} Choose another name. ${IF_RENAMED} Only to move that resource here, call movedFrom.`;
   }
 
-  if (kind !== 'none' && changed.length > 0) return `${problem} ${describeRenameFix(changed, mark)}`;
-  return `${problem} Choose another name. To adopt it instead, set its mark to ${mark}. ${RETAIN_ADOPTED}`;
+  if (kind === 'another ID' && changed.length > 0) return `${problem} ${describeRenameFix(changed)}`;
+  return `${problem} Choose another name. If nothing else manages the thing, ${ADD_ADOPT} along with its name.`;
 }
 
 /** The same for a handler without marks, which cannot tell whose the thing is. */
@@ -45,10 +49,19 @@ export function describeTakenNameWithoutMark(name: string, changed: readonly str
   // For a new host name of the same server, another name would replace the live thing.
   const fix =
     changed.length > 0
-      ? 'The service may take the old and the new name for one, as with two host names of one server. ' +
-        `If so, restore ${changed.join(' and ')}. Otherwise, choose another name.`
-      : 'Choose another name. If you have renamed the construct, keep its logical ID.';
+      ? `${describeSameServer(changed)} Otherwise, choose another name.`
+      : `Choose another name. ${IF_RENAMED} To move it, call movedFrom, and keep the old resource with ` +
+        'RemovalPolicy.RETAIN. Without a mark, adopt takes a thing only in an Update.';
   return `"${name}" already exists. ${UNCHANGED} ${fix} ${MAY_BE_LEFT_OVER}`;
+}
+
+/** The old thing of a replacement without marks was missing before `apply`. */
+export function describeTwoNames(name: string, old: string, changed: readonly string[]): string {
+  return `"${old}" was missing, and may now be "${name}", which was not deleted. ${describeSameServer(changed)}`;
+}
+
+export function describeUnmovedThing(name: string): string {
+  return `find does not show the new mark on "${name}", which was not deleted. Store the mark in every apply`;
 }
 
 /** The physical ID of a handler without marks does not show that the properties name its thing. */
@@ -68,15 +81,17 @@ export function describeStatedDefault(name: string, deployed: string, stated: re
 }
 
 /** The old and the new name both lead to a plain mark, so they may lead to one thing. */
-export function describeAmbiguousName({ name, mark, changed }: Obstacle): string {
-  return `"${name}" may be this resource's current thing. ${UNCHANGED} ${describeRenameFix(changed, mark)}`;
+export function describeAmbiguousName({ name, changed }: Obstacle): string {
+  return `"${name}" may be this resource's current thing. ${UNCHANGED} ${describeRenameFix(changed)}`;
 }
 
 /** The thing of an Update in place has lost its mark, or another thing has taken its name. */
-export function describeLostMark({ name, kind, mark }: Obstacle): string {
-  const fix = `If it is this resource's thing, set its mark to ${mark}.`;
+export function describeLostMark(obstacle: Obstacle): string {
+  const { name, kind, holder, mark } = obstacle;
+  const mayAdopt = kind !== 'another owner' || holder === undefined;
+  const fix = `If it is this resource's thing, ${mayAdopt ? `${ADD_ADOPT}, or ` : ''}set its mark to ${mark}.`;
   const cause = 'Remove any tag or property that overwrites the mark.';
-  return `"${name}" ${describeMark(kind)}. ${UNCHANGED} ${fix} ${cause} ${IN_A_ROLLBACK}`;
+  return `"${name}" ${describeMark(obstacle)}. ${UNCHANGED} ${fix} ${cause} ${IN_A_ROLLBACK}`;
 }
 
 export function describeInvalidName(property: string, got: string): string {
@@ -86,9 +101,13 @@ export function describeInvalidName(property: string, got: string): string {
   );
 }
 
-export function describeSkippedDelete({ hasMark, name, id }: Target, kind: MarkKind): string {
-  if (hasMark) return `"${name}" ${DELETE_SKIPPED} ${describeMark(kind)}. It may be orphaned.`;
+export function describeSkippedDelete({ hasMark, name, id }: Target, obstacle: Obstacle): string {
+  if (hasMark) return `"${name}" ${DELETE_SKIPPED} ${describeMark(obstacle)}. It may be orphaned.`;
   return `"${name}" was not deleted, because this resource's thing is "${id}". That may be orphaned.`;
+}
+
+export function describeSharedThing(name: string): string {
+  return `"${name}" was kept because of movedFrom or adopt. Unless another resource has it, it is orphaned.`;
 }
 
 export function describeUnseenMark(name: string, cause = 'Store owner or shortOwner in apply.'): string {
@@ -135,15 +154,31 @@ export function describeConflict(name: string, hasOwnMark: boolean): string {
   return `"${name}" may exist, although find did not return it. Nothing was deleted`;
 }
 
-function describeMark(kind: MarkKind): string {
-  if (kind === 'none') return HAS_NO_MARK;
-  return kind === 'another owner' ? "has another owner's mark" : "has this resource's mark for another name";
+/** Names the resource of a long mark, with its account and Region if they are not those of this stack. */
+export function describeHolder(mark: string | undefined, stackId: string): string | undefined {
+  if (!isMark(mark)) return undefined;
+  const [, prefix, region, account, stack, logicalId] = LONG_MARK.exec(mark ?? '') ?? [];
+  if (prefix === undefined) return '';
+
+  const place = stackId.startsWith(prefix) ? '' : ` of the account ${account} in ${region}`;
+  return `, that of ${logicalId} in the stack ${stack}${place}`;
 }
 
-/** If the current thing got the new mark, a rollback would delete it. */
-function describeRenameFix(changed: readonly string[], mark: string): string {
+function describeMark({ kind, holder = '' }: Obstacle): string {
+  if (kind === 'none') return HAS_NO_MARK;
+  return kind === 'another owner' ? `has another owner's mark${holder}` : "has this resource's mark for another name";
+}
+
+function describeRenameFix(changed: readonly string[]): string {
   return (
     `The service may take both names for one. Restore ${changed.join(' and ')}, or choose a name that is free. ` +
-    `Only if it is a separate thing, such as a restored copy, set its mark to ${mark}. ${RETAIN_ADOPTED}`
+    `To use the thing under the new name, ${ADD_ADOPT}.`
+  );
+}
+
+function describeSameServer(changed: readonly string[]): string {
+  return (
+    'The service may take the old and the new name for one, as with two host names of one server. ' +
+    `If so, restore ${changed.join(' and ')}, or ${ADD_ADOPT}.`
   );
 }

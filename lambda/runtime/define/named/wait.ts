@@ -1,4 +1,5 @@
 /** Repeats `find`, because a service may be slow to show a change. A prompt service never waits. */
+import { once } from 'node:events';
 import { findOnce, InvalidFound, type Existing, type Target } from './calls';
 import { LAST_ATTEMPT_MS } from '../../../shared/denied';
 import { getNamedMembers } from '../../methods/named-members';
@@ -6,6 +7,7 @@ import { getNamedMembers } from '../../methods/named-members';
 /** The limit for what may never happen. A failed `apply` has usually created nothing, and a deletion may be soft. */
 export const SHORT_WAIT_MS = 10_000;
 
+const BRIEF_LOOKUP_MS = 3_000;
 const FIRST_PAUSE_MS = 100;
 const MAX_PAUSE_MS = 5_000;
 
@@ -52,7 +54,17 @@ export async function waitFor(
   }
 }
 
-async function lookUp(target: Target): Promise<Lookup> {
+/** Abandons the lookup after a few seconds, for a server that may be gone. */
+export async function lookUpBriefly(target: Target): Promise<Lookup> {
+  const limit = new AbortController();
+  const timer = setTimeout(() => limit.abort(), BRIEF_LOOKUP_MS);
+  const timedOut = once(limit.signal, 'abort').then((): Lookup => ({ failure: { error: limit.signal.reason } }));
+
+  const request = { ...target.request, signal: limit.signal };
+  return Promise.race([lookUp({ ...target, request }), timedOut]).finally(() => clearTimeout(timer));
+}
+
+export async function lookUp(target: Target): Promise<Lookup> {
   try {
     target.request.signal.throwIfAborted();
     return { existing: await findOnce(target) };

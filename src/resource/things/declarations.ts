@@ -1,0 +1,72 @@
+/** Knows what each resource's handler can do for `Things`, and writes the declarations (../../wire/declarations.ts). */
+import { CfnDeletionPolicy, CfnResource } from 'aws-cdk-lib';
+import { IConstruct } from 'constructs';
+import { HandlerForm } from '../../packaging/python/handler-form';
+import { resolveResource } from '../../private/template-graph';
+import { addWarningInValidation } from '../../private/warnings';
+import { isShared } from '../../provider/shared-functions';
+import { RERUN_ON } from '../../wire/declarations';
+import { listForms } from '../rename-guard/handlers';
+
+/** The key under which a resource has its `Declarations`. Every copy of this package reads it. */
+const DECLARATIONS = Symbol.for('cdk-custom-resource-kit.declarations');
+
+export interface Declarations {
+  readonly resource: CfnResource;
+  /** The construct that the app has declared. */
+  readonly scope: IConstruct;
+  readonly isReadyMade: boolean;
+  /** The handlers that may get its requests, with undefined for one that synthesis cannot read. */
+  readonly forms: readonly (HandlerForm | undefined)[];
+  /** The parts of `OutputNames`. */
+  readonly entries: string[];
+}
+
+interface Served {
+  readonly provider: IConstruct;
+  readonly resourceType: string;
+}
+
+export function acceptDeclarations(resource: CfnResource, served: Served, outputNames: string | undefined): void {
+  const declarations: Declarations = {
+    resource,
+    scope: resource.node.scope ?? resource,
+    isReadyMade: isShared(served.provider),
+    forms: listForms(served),
+    entries: outputNames ? [outputNames] : [],
+  };
+  Reflect.set(resource, DECLARATIONS, declarations);
+
+  const adoptsRetained = !resource.stack.nested && declarations.forms.some((form) => form?.hasMark);
+  if (adoptsRetained) resource.node.addValidation({ validate: () => rejectRetentionExceptOnCreate(declarations) });
+}
+
+export function listDeclarations(scope: IConstruct): Declarations[] {
+  return scope.node.findAll().flatMap((construct): Declarations[] => Reflect.get(construct, DECLARATIONS) ?? []);
+}
+
+export function declare({ resource, entries }: Declarations, entry: string): void {
+  const firstRerun = entries.findIndex((one) => one.startsWith(RERUN_ON));
+  entries.splice(firstRerun === -1 ? entries.length : firstRerun, 0, entry);
+  resource.addPropertyOverride('OutputNames', entries.join(','));
+}
+
+export function isNamed(form: HandlerForm | undefined): boolean {
+  return form?.hasMark !== undefined;
+}
+
+/** `RemovalPolicies` replaces every policy, but no override. */
+export function retain(resource: CfnResource): void {
+  for (const policy of ['DeletionPolicy', 'UpdateReplacePolicy']) resource.addOverride(policy, 'Retain');
+}
+
+/** A mark outlives a top-level stack. No request shows whether its Create has adopted the thing. */
+function rejectRetentionExceptOnCreate({ resource, scope }: Declarations): string[] {
+  if (resolveResource(resource).DeletionPolicy !== CfnDeletionPolicy.RETAIN_EXCEPT_ON_CREATE) return [];
+
+  const message =
+    'With RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE, a resource that is created again takes the thing that it has ' +
+    'retained, and a rollback then deletes that thing with its data. Use RemovalPolicy.RETAIN.';
+  addWarningInValidation(scope, 'rollbackDeletesRetained', message);
+  return [];
+}

@@ -1,0 +1,88 @@
+/**
+ * Declares the predecessor of each resource that has moved.
+ *
+ * | the handler                | the old resource is in the app and retained | it is not                                 |
+ * |----------------------------|---------------------------------------------|-------------------------------------------|
+ * | is named, with marks       | both share the mark                         | the same                                  |
+ * | is named, without marks    | the new one is retained, and follows it     | a warning. The Create fails               |
+ * | is any other               | the same, if its creation may take over     | an error                                  |
+ *
+ * It is also an error if another root stack is in the app without the old resource, because it may be deployed first.
+ */
+import { CfnResource, Stack, Stage } from 'aws-cdk-lib';
+import { IConstruct } from 'constructs';
+import { Declarations, declare, isNamed, retain } from './declarations';
+import { areKnownToDiffer, misuse, spellName, spellNames } from '../../private/checks';
+import { findRootStack, listResources } from '../../private/dependencies';
+import { isInSelectedStack } from '../../private/selected-stacks';
+import { resolveResource } from '../../private/template-graph';
+import { addWarning } from '../../private/warnings';
+import { MOVED_FROM, OLD_IS_RETAINED } from '../../wire/declarations';
+import { isRetained } from '../rename-guard/claims';
+import { isGuarded } from '../rename-guard/guard';
+
+const NOT_NAMED = spellNames(
+  'movedFrom protects only the things of named handlers, and synthesis does not see one. So this resource is created ' +
+    'again, and the old one deletes its thing. If the creation takes the thing over, keep the old resource in the app ' +
+    'with RemovalPolicy.RETAIN for one deployment. If the handler is named, or nothing is lost, acknowledge this.',
+);
+
+const NOT_RETAINED = spellNames(
+  'The handler has no marks, so movedFrom takes the thing only from a resource that is still in the app, with ' +
+    'removalPolicy RETAIN. Keep that resource for one deployment.',
+);
+
+export interface OldStack {
+  readonly name: string;
+  /** Undefined unless it is in the app. */
+  readonly stack?: Stack;
+  /** Its resources, by logical ID. */
+  readonly resources: ReadonlyMap<string, CfnResource>;
+}
+
+/** A stack's construct ID counts, too, because a stage puts a prefix before its name. */
+export function findOldStack(scope: IConstruct, name: string): OldStack {
+  const own = findRootStack(scope);
+  const isNear = ({ account, region }: Stack): boolean =>
+    !areKnownToDiffer(account, own.account) && !areKnownToDiffer(region, own.region);
+
+  const stacks = own.node.root.node.findAll().filter(Stack.isStack).filter(isNear);
+  const siblings = stacks.filter((one) => Stage.of(one) === Stage.of(own));
+  const stack =
+    [...siblings, ...stacks].find((one) => one.stackName === name) ??
+    siblings.find((one) => one !== own && one.node.id === name);
+
+  const resources = listResources(stack ? [stack] : []).filter((resource) => resource.stack === stack);
+  return { name, stack, resources: new Map(resources.map((one) => [String(one.stack.resolve(one.logicalId)), one])) };
+}
+
+export function moveResource(declarations: Declarations, from: OldStack, oldId: string): void {
+  const { resource, scope, forms, isReadyMade } = declarations;
+  const old = from.resources.get(oldId);
+  if (old === resource) {
+    throw misuse(scope, spellNames('movedFrom names this very resource. Pass the old stackName, or the old path.'));
+  }
+
+  // The CLI shows only the errors of the stacks that it deploys.
+  const otherRoot = from.stack && findRootStack(from.stack) !== findRootStack(resource) ? from.stack : undefined;
+  if (otherRoot && old === undefined) addWarning(otherRoot, 'notMoved', describeMissingResource(scope, oldId));
+  if (!isReadyMade) declare(declarations, `${MOVED_FROM}${from.name}/${oldId}`);
+
+  // `cdk destroy` and `cdk list` load no handler. A dependency forms a cycle if the old stack uses a provider in this one.
+  if (forms.every((form) => form?.hasMark) || !isInSelectedStack(resource)) return;
+
+  const isKept = old !== undefined && isRetained(resolveResource(old));
+  if (!isKept && forms.every(isNamed)) return addWarning(scope, 'notMoved', NOT_RETAINED, { isHarmless: true });
+  if (!isKept || !(forms.every(isNamed) || isGuarded(resource))) return addWarning(scope, 'notMoved', NOT_NAMED);
+
+  if (!isReadyMade) declare(declarations, OLD_IS_RETAINED);
+  resource.node.addDependency(old);
+  [old, resource].forEach(retain);
+}
+
+function describeMissingResource({ node }: IConstruct, oldId: string): string {
+  return (
+    `${node.path} has moved from ${oldId}, which this stack lacks. If this stack is deployed first, it deletes the ` +
+    `thing. Keep the old resource until the new one is deployed, and then remove it along with ${spellName('movedFrom')}.`
+  );
+}

@@ -1,0 +1,44 @@
+/** Checks the values of `rerunOn`, and converts them to a string that changes with them. */
+import { Declarations } from './declarations';
+import { checkIs, misuse, spellName } from '../../private/checks';
+import { findRootStack } from '../../private/dependencies';
+import { warnOfLostTokens } from '../../private/lost-tokens';
+import { findSecrets, findSecretsByLogicalId } from '../../private/secret-attributes';
+import { containsSecret } from '../../private/secrets';
+import { findReferences } from '../../private/template-graph';
+import { addWarningInValidation } from '../../private/warnings';
+import { canonicalJson, sha256 } from '../../wire/hash';
+import { hasUnresolved, validateValue } from '../properties/transportable';
+
+const DIGEST_LENGTH = 16;
+
+export function encodeRerunValues({ resource, scope }: Declarations, values: unknown[]): string {
+  const name = spellName('rerunOn');
+  checkIs(scope, values, { name: 'rerunOn', member: 'map', allowed: 'a list', fix: 'Wrap the value in a list.' });
+  const noSecret = `${name} must not refer to a secret. Pass its version, or a number that you increase with it.`;
+  const [error] = validateValue(values, { scope, path: name });
+  if (error !== undefined) throw misuse(scope, error.includes('a secret') ? noSecret : error);
+
+  warnOfLostTokens(scope, { rerunOn: values });
+  if (!hasUnresolved(values)) return sha256(canonicalJson(values)).slice(0, DIGEST_LENGTH);
+
+  const encoded = resource.stack.toJsonString(values);
+  const validate = (): string[] => {
+    const foreign = findReferences(values, scope).find(
+      ({ element }) => findRootStack(element) !== findRootStack(scope),
+    );
+    if (foreign) addWarningInValidation(scope, 'rerunOnOtherStack', describeForeignValue(foreign.element.node.path));
+
+    const secrets = [...findSecrets(values, scope), ...findSecretsByLogicalId(resource, encoded)];
+    return secrets.length > 0 || containsSecret(resource.stack.resolve(values)) ? [noSecret] : [];
+  };
+  scope.node.addValidation({ validate });
+  return encoded;
+}
+
+function describeForeignValue(path: string): string {
+  return (
+    `${spellName('rerunOn')} refers to ${path}, which is in another stack. A new value does not change this stack's ` +
+    'template, so cdk deploy skips it. List a value of this stack, or one that is known at synthesis.'
+  );
+}

@@ -56,9 +56,23 @@ def _find_type(hint: Any) -> OutputType | None:
     return _SCALARS.get(hint)
 
 
-def _add_str(token: object) -> object:
-    """Lets `str()` and f-strings keep a boolean's token, which is an `IResolvable`, and would show its address."""
-    subclass = type("BooleanToken", (type(token),), {"__str__": lambda self: self.to_string()})
+def _guard_boolean(token: Any, path: str, name: str) -> object:
+    """A boolean's token is an `IResolvable`, which would be true, equal to nothing, and its address in a string."""
+
+    def reject(_: object) -> typing.NoReturn:
+        # https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/conditions-section-structure.html
+        raise TypeError(
+            f"{path}: The output {name} is known only in the deployment, so Python cannot test or compare it. Pass it "
+            "on as a property, and decide in that handler. A CfnCondition cannot read an output, but it can read a "
+            f"nested stack's parameter, to which you pass str(outputs.{name})."
+        )
+
+    def compare(self: object, other: object) -> object:
+        is_value = isinstance(other, (int, float, str)) or type(other).__name__ == type(self).__name__
+        return reject(self) if is_value and other is not self else NotImplemented
+
+    methods = {"__str__": lambda self: self.to_string(), "__bool__": reject, "__eq__": compare}
+    subclass = type("BooleanToken", (type(token),), {**methods, "__hash__": object.__hash__})
     # The token must stay the same object for jsii, whose proxy forwards an ordinary assignment.
     object.__setattr__(token, "__class__", subclass)
     return token
@@ -73,7 +87,8 @@ class OutputTokens:
         for name, output in outputs.items():
             if not output.is_optional:
                 token = getattr(resource, _GETTERS[output.type])(name)
-                setattr(self, name, _add_str(token) if output.type is OutputType.BOOLEAN else token)
+                is_boolean = output.type is OutputType.BOOLEAN
+                setattr(self, name, _guard_boolean(token, self.__path, name) if is_boolean else token)
 
     def __getitem__(self, name: str) -> object:
         return getattr(self, name)

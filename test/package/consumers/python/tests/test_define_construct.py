@@ -9,7 +9,21 @@ from typing import Annotated, Literal, TypedDict
 
 import jsii
 import pytest
-from aws_cdk import App, CfnParameter, CfnTag, Duration, Fn, IResolvable, RemovalPolicy, Stack, Tags, Token, aws_sqs
+from aws_cdk import (
+    App,
+    CfnCondition,
+    CfnParameter,
+    CfnTag,
+    Duration,
+    Fn,
+    IResolvable,
+    NestedStack,
+    RemovalPolicy,
+    Stack,
+    Tags,
+    Token,
+    aws_sqs,
+)
 from aws_cdk.assertions import Annotations, Match, Template
 from cdk_custom_resource_kit import OutputType, ProviderHandler, ResourceProvider, TypedCustomResource
 from custom_resource_kit import Handler
@@ -419,6 +433,75 @@ def test_a_bool_output_can_be_passed_to_a_construct_of_another_stack(stack):
     properties = Template.from_stack(other).to_json()["Resources"]["Queue"]["Properties"]
     assert list(properties["FifoQueue"]) == ["Fn::ImportValue"]
     assert properties["QueueName"] == properties["FifoQueue"]
+
+
+@dataclass
+class Flags:
+    tls: bool
+    ipv6: bool
+
+
+@pytest.mark.parametrize(
+    "use",
+    [
+        "'https' if tls else 'http'",
+        "not tls",
+        "tls and 1",
+        "tls == True",
+        "False != tls",
+        "tls == 'true'",
+        "tls in (0, 1)",
+        "tls == ipv6",
+    ],
+)
+def test_a_bool_output_cannot_be_tested_or_compared(stack, use):
+    outputs = add(stack, Rule, Flags, port=80).outputs
+
+    with pytest.raises(TypeError, match=r"Shop/Acme: The output tls is known only in the .*Pass it on .*CfnCondition"):
+        eval(use, {"tls": outputs.tls, "ipv6": outputs.ipv6})
+
+
+@dataclass
+class Listener:
+    tls: bool = False
+
+
+@pytest.mark.parametrize(
+    ("hint", "wrap"),
+    [
+        (bool, lambda tls: tls),
+        (bool | None, lambda tls: tls),
+        (bool | Literal["auto"], lambda tls: tls),
+        (list[bool], lambda tls: [tls]),
+        (dict[str, bool | str], lambda tls: {"tls": tls}),
+        (Listener, Listener),
+        (Listener | Rule, Listener),
+        (Listener | Rule, lambda tls: {"tls": tls}),
+        (list[Listener | Rule], lambda tls: [Listener(tls), Rule(80)]),
+    ],
+)
+@pytest.mark.parametrize("form", ["dataclass", "model"])
+def test_a_bool_output_can_be_passed_on_as_a_property(stack, form, hint, wrap):
+    fields = {"value": hint, "rule": Rule}
+    model = type("Properties", (BaseModel,), {"__annotations__": fields})
+    client = define_construct("Custom::Client", model if form == "model" else make_dataclass("Client", fields.items()))
+    tls = add(stack, Rule, Flags, port=80).outputs.tls
+
+    client(stack, "Client", provider=import_provider(stack), value=wrap(tls), rule=Rule(80))
+
+    properties = Template.from_stack(stack).to_json()["Resources"]["Client"]["Properties"]
+    assert "{'Fn::GetAtt': ['Acme', 'tls']}" in str(properties["value"])
+
+
+def test_a_condition_reads_a_bool_output_from_the_parameter_of_a_nested_stack(stack):
+    outputs = add(stack, Rule, Flags, port=80).outputs
+    nested = NestedStack(stack, "Nested", parameters={"Tls": str(outputs.tls)})
+
+    CfnCondition(nested, "HasTls", expression=Fn.condition_equals(CfnParameter(nested, "Tls"), "true"))
+
+    passed = {"Parameters": {"Tls": {"Fn::GetAtt": ["Acme", "tls"]}}}
+    Template.from_stack(stack).has_resource_properties("AWS::CloudFormation::Stack", passed)
+    Template.from_stack(nested).has_condition("HasTls", {"Fn::Equals": [{"Ref": "Tls"}, "true"]})
 
 
 class OmittableOutputs(TypedDict, total=False):

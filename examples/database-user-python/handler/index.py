@@ -40,7 +40,7 @@ def apply(request: Request[User], found: Found | None) -> Result:
     with connect(request) as database:
         if found is None:
             database.execute(SQL("CREATE ROLE {} LOGIN").format(role))
-            database.execute(SQL("COMMENT ON ROLE {} IS {}").format(role, request.owner))
+        database.execute(SQL("COMMENT ON ROLE {} IS {}").format(role, request.owner))
         database.execute(SQL("ALTER ROLE {} PASSWORD {} CONNECTION LIMIT {}").format(role, password, user.connections))
     return Result(outputs={"user": user.name})
 

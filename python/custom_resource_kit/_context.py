@@ -31,6 +31,8 @@ class Definition:
     last_updates: LastUpdates = field(default_factory=LastUpdates)
     named: NamedThings | None = None
     """Set for a `NamedHandler`, whose `functions` call those of the author."""
+    outputs: type | None = None
+    """Only `LocalResource` compares the outputs with it. In a deployment, a failure could also fail the rollback."""
 
 
 class Context:

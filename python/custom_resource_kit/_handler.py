@@ -4,31 +4,39 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, Generic, Literal, TypeVar, overload
+from types import GenericAlias
+from typing import TYPE_CHECKING, Any, Generic, Literal, TypeVar, overload
 
 from ._context import Context, Definition
 from ._event import ADDRESS, parse_event, unwrap_request
 from ._fields import list_field_names
+from ._identity import ReplaceOn
 from ._operation import Operation
 from ._outcome import FAILURES, fail_unexpectedly
 from ._properties import list_unknown_types
-from ._request import ReadResult, Request, Result
+from ._request import Outputs, ReadResult, Request, Result
 from ._response import Response
 from ._secrets import register_secret
 
 P = TypeVar("P")
 R = TypeVar("R", bound=Result | None)
-F = TypeVar("F", bound=ReadResult | None)
+# A bound cannot name the outputs' class. In `Result[Outputs] | N`, a function that never returns None keeps its type.
+N = TypeVar("N", bound=None)
 T = TypeVar("T")
 C = TypeVar("C", bound=Callable[..., object])
 
+Function = Callable[[Request[P]], T]
 Names = list[str] | tuple[str, ...] | Literal["all"]
 
 _MAX_REMEMBERED_RESPONSES = 100
 
 
-class BaseHandler:
+class BaseHandler(Generic[P, Outputs]):
     """What Lambda calls."""
+
+    if not TYPE_CHECKING:
+        # `Generic` would require the arguments that have a default.
+        __class_getitem__ = classmethod(GenericAlias)
 
     def __init__(self, definition: Definition) -> None:
         self._definition = definition
@@ -68,7 +76,7 @@ class BaseHandler:
             return response or fail_unexpectedly(error, request, operation.outcome if operation else None)
 
 
-class Handler(BaseHandler, Generic[P]):
+class Handler(BaseHandler[P, Outputs]):
     """The handler of a Lambda function. Register `apply`, or `create` and `update`, and whatever else you need.
 
     A field of a dataclass or a TypedDict can be a `str`, `int`, `float`, `bool`, `Literal` or `Enum`, a list, tuple or
@@ -76,6 +84,8 @@ class Handler(BaseHandler, Generic[P]):
     To check more, raise `ValueError` in `__post_init__`. For other types, such as dates, use pydantic.
 
     :param properties: a dataclass, a TypedDict or a pydantic model. Without one, the properties are a dict
+    :param outputs: the class that you pass to `define_construct`. Type checkers then require a `Result[MyOutputs]`, and
+        `LocalResource` returns an instance
     :param replace_on: the properties whose change requires a new thing, or "all" if every change does. Setting a
         property to its default is not a change, except with "all"
     """
@@ -83,36 +93,39 @@ class Handler(BaseHandler, Generic[P]):
     @overload
     def __init__(self: Handler[dict[str, Any]], *, replace_on: Names = ()) -> None: ...
     @overload
-    def __init__(self, properties: type[P], *, replace_on: Names = ()) -> None: ...
-    def __init__(self, properties: Any = dict, *, replace_on: Names = ()) -> None:
-        check_declaration(properties, replace_on)
-        super().__init__(Definition(properties, "all" if isinstance(replace_on, str) else tuple(replace_on)))
+    def __init__(
+        self, properties: type[P], outputs: type[Outputs] | None = None, *, replace_on: Names = ()
+    ) -> None: ...
+    def __init__(self, properties: Any = dict, outputs: Any = None, *, replace_on: Names = ()) -> None:
+        check_declaration(properties, outputs, replace_on)
+        names: ReplaceOn = "all" if isinstance(replace_on, str) else tuple(replace_on)
+        super().__init__(Definition(properties, names, outputs=outputs))
 
-    def apply(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+    def apply(self, function: Function[P, Result[Outputs] | N]) -> Function[P, Result[Outputs] | N]:
         """Makes the thing match the properties, whether or not it exists. It serves Creates, Updates and rollbacks."""
         return self._register(function, "apply", "create", "update")
 
-    def create(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+    def create(self, function: Function[P, Result[Outputs] | N]) -> Function[P, Result[Outputs] | N]:
         """Creates a thing, for a Create or a replacement."""
         return self._register(function, "create")
 
-    def update(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+    def update(self, function: Function[P, Result[Outputs] | N]) -> Function[P, Result[Outputs] | N]:
         """Makes the existing thing match the properties, for an Update or a rollback."""
         return self._register(function, "update")
 
-    def delete(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+    def delete(self, function: Function[P, R]) -> Function[P, R]:
         """Deletes the thing, and must succeed if it is gone. It is never called for a Create that created nothing."""
         return self._register(function, "delete")
 
-    def delete_unknown(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+    def delete_unknown(self, function: Function[P, R]) -> Function[P, R]:
         """Cleans up after a Create that was interrupted or cancelled. The request has the default ID."""
         return self._register(function, "delete_unknown")
 
-    def poll(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+    def poll(self, function: Function[P, Result[Outputs] | N]) -> Function[P, Result[Outputs] | N]:
         """Checks work that another function has reported as `pending`. The provider needs a total timeout."""
         return self._register(function, "poll")
 
-    def read(self, function: Callable[[Request[P]], F]) -> Callable[[Request[P]], F]:
+    def read(self, function: Function[P, ReadResult[Outputs] | N]) -> Function[P, ReadResult[Outputs] | N]:
         """Looks up the thing by `physical_resource_id`, and returns None if it does not exist.
 
         It is called if `update` has failed, if the ID does not show the thing's `replace_on` values, if the stack adds
@@ -123,7 +136,7 @@ class Handler(BaseHandler, Generic[P]):
         """
         return self._register(function, "read")
 
-    def _register(self, function: Callable[[Request[P]], T], *names: str) -> Callable[[Request[P]], T]:
+    def _register(self, function: Function[P, T], *names: str) -> Function[P, T]:
         return register(self._definition.functions, function, *names)
 
 
@@ -138,10 +151,12 @@ def register(functions: dict[str, Callable[..., object]], function: C, *names: s
     return function
 
 
-def check_declaration(properties: Any, replace_on: Sequence[str]) -> None:
+def check_declaration(properties: Any, outputs: object, replace_on: Sequence[str]) -> None:
     fields = list_field_names(properties) if isinstance(properties, type) else None
     if fields is None and getattr(properties, "__origin__", properties) is not dict:
         raise TypeError(f"The properties must be a dataclass, a TypedDict or a pydantic 2 model, but are {properties}.")
+    if outputs is not None and (not isinstance(outputs, type) or list_field_names(outputs) is None):
+        raise TypeError(f"The outputs must be a dataclass, a TypedDict or a pydantic 2 model, but are {outputs}.")
     if unknown := list_unknown_types(properties):
         raise TypeError(f"{'; '.join(unknown)}.")
     if isinstance(replace_on, str):

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable
-from types import GenericAlias
 from typing import TYPE_CHECKING, Any, Generic, Literal, TypeVar, overload
 
 from ._context import Definition
-from ._handler import BaseHandler, check_declaration, register
+from ._handler import BaseHandler, Function, N, check_declaration, register
 from ._named import NamedThings
-from ._request import Found, Request, Result
+from ._request import Found, Outputs, Request, Result
 
 P = TypeVar("P")
 R = TypeVar("R", bound=Result | None)
 F = TypeVar("F", bound=Found | None)
 T = TypeVar("T")
+U = TypeVar("U")
 C = TypeVar("C", bound=Callable[..., object])
 
 # The value of `has_mark`. Before Python 3.13, only type checkers know a default.
@@ -29,22 +29,20 @@ else:
 Names = list[str] | tuple[str, ...]
 
 
-class NamedHandler(BaseHandler, Generic[P, M]):
+class NamedHandler(BaseHandler[P, Outputs], Generic[P, M, Outputs]):
     """The handler of a thing that has a name. Register `find`, `apply` and `delete`.
 
     It never changes or deletes a thing without this resource's mark. The physical ID is the `replace_on` values, joined
     by slashes, so none may be a secret. `owner` and `short_owner` show that ID, so they change with the name.
 
     :param properties: a dataclass, a TypedDict or a pydantic model, as for `Handler`. Without one, they are a dict
+    :param outputs: the class that you pass to `define_construct`, as for `Handler`
     :param replace_on: the properties that name the thing. Each is a string, a number or a boolean, and is required or
         has a default
     :param has_mark: whether the thing can store an ownership mark. If it cannot, `find` returns any value for a thing
         that exists, and None or False otherwise. A Create or a rename then fails if its name is taken, and a failure
         deletes nothing
     """
-
-    if not TYPE_CHECKING:
-        __class_getitem__ = classmethod(GenericAlias)
 
     @overload
     def __init__(self: NamedHandler[dict[str, Any]], *, replace_on: Names, has_mark: Literal[True] = True) -> None: ...
@@ -54,39 +52,55 @@ class NamedHandler(BaseHandler, Generic[P, M]):
     ) -> None: ...
     @overload
     def __init__(
-        self: NamedHandler[T], properties: type[T], *, replace_on: Names, has_mark: Literal[True] = True
+        self,
+        properties: type[P],
+        outputs: type[Outputs] | None = None,
+        *,
+        replace_on: Names,
+        has_mark: Literal[True] = True,
     ) -> None: ...
     @overload
     def __init__(
         self: NamedHandler[T, Literal[False]], properties: type[T], *, replace_on: Names, has_mark: Literal[False]
     ) -> None: ...
-    def __init__(self, properties: Any = dict, *, replace_on: Names, has_mark: bool = True) -> None:
+    @overload
+    def __init__(
+        self: NamedHandler[T, Literal[False], U],
+        properties: type[T],
+        outputs: type[U],
+        *,
+        replace_on: Names,
+        has_mark: Literal[False],
+    ) -> None: ...
+    def __init__(
+        self, properties: Any = dict, outputs: Any = None, *, replace_on: Names, has_mark: bool = True
+    ) -> None:
         if isinstance(replace_on, str) or not replace_on:
             raise TypeError('replace_on must list the properties that name the thing, such as replace_on=["name"].')
         if not isinstance(has_mark, bool):
             raise TypeError(f"has_mark must be True or False, but is {has_mark!r}.")
-        check_declaration(properties, replace_on)
+        check_declaration(properties, outputs, replace_on)
 
         self._things = things = NamedThings(tuple(replace_on), has_mark=has_mark)
-        super().__init__(Definition(properties, things.replace_on, named=things))
+        super().__init__(Definition(properties, things.replace_on, named=things, outputs=outputs))
         self._definition.functions.update(
             create=things.create, update=things.update, read=things.read, delete=things.delete
         )
 
     @overload
-    def find(self: NamedHandler[P], function: Callable[[Request[P]], F]) -> Callable[[Request[P]], F]: ...
+    def find(self: NamedHandler[P, Literal[True], Any], function: Function[P, F]) -> Function[P, F]: ...
     @overload
-    def find(
-        self: NamedHandler[P, Literal[False]], function: Callable[[Request[P]], T]
-    ) -> Callable[[Request[P]], T]: ...
-    def find(self, function: Callable[[Request[P]], T]) -> Callable[[Request[P]], T]:
+    def find(self: NamedHandler[P, Literal[False], Any], function: Function[P, T]) -> Function[P, T]: ...
+    def find(self, function: Function[P, T]) -> Function[P, T]:
         """Looks up the thing that the properties name, whoever owns it, and returns it as `Found`.
 
         Return None exactly if there is none, and let every other error through. It is retried while access is denied.
         """
         return register(self._things.functions, function, "find")
 
-    def apply(self, function: Callable[[Request[P], T | None], R]) -> Callable[[Request[P], T | None], R]:
+    def apply(
+        self, function: Callable[[Request[P], T | None], Result[Outputs] | N]
+    ) -> Callable[[Request[P], T | None], Result[Outputs] | N]:
         """Makes the thing match the properties, and stores `owner` or `short_owner` on it, if possible at creation.
 
         The second argument is what `find` has returned. That thing may be half finished, so repeat every step but its
@@ -106,7 +120,7 @@ class NamedHandler(BaseHandler, Generic[P, M]):
         self._definition.functions["delete_unknown"] = self._things.delete_unknown
         return self._register_with_found(function, "delete_unknown")
 
-    def poll(self, function: Callable[[Request[P]], R]) -> Callable[[Request[P]], R]:
+    def poll(self, function: Function[P, Result[Outputs] | N]) -> Function[P, Result[Outputs] | N]:
         """Checks work that another function has reported as `pending`. The provider needs a total timeout."""
         self._definition.functions["poll"] = self._things.poll
         return register(self._things.functions, function, "poll")

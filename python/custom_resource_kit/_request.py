@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from ._denied import retry_while_denied
 from ._event import RequestType
@@ -16,14 +16,23 @@ from ._wire import bind_mark, matches_mark, shorten_mark
 P = TypeVar("P")
 T = TypeVar("T")
 
+# The outputs' class. Before Python 3.13, only type checkers know a default.
+if TYPE_CHECKING:
+    import typing_extensions
+
+    Outputs = typing_extensions.TypeVar("Outputs", default=object)
+    Outputs_co = typing_extensions.TypeVar("Outputs_co", default=object, covariant=True)
+else:
+    Outputs, Outputs_co = TypeVar("Outputs"), TypeVar("Outputs_co", covariant=True)
+
 
 @dataclass(frozen=True, kw_only=True)
-class Result:
+class Result(Generic[Outputs_co]):
     """What `apply`, `create`, `update`, `delete` and `poll` may return. `None` is the same as `Result()`."""
 
     physical_resource_id: str | None = None
     """The ID of a new thing. The default is the ID from `checkpoint`, or else the request's. `update` omits it."""
-    outputs: object = None
+    outputs: Outputs_co | None = None
     """A dict, a dataclass or a pydantic model. The stack reads its members as attributes."""
     no_echo: bool = False
     """Whether the outputs are secret. A name such as `password`, or a string that was passed to `mask`, implies it."""
@@ -32,12 +41,12 @@ class Result:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReadResult:
+class ReadResult(Generic[Outputs_co]):
     """What `read` returns for a thing that exists."""
 
     properties: Mapping[str, object] | None = None
     """The thing's actual values of the `replace_on` properties."""
-    outputs: object = None
+    outputs: Outputs_co | None = None
     """The thing's outputs. They are used only if the handler has neither `apply` nor `update`."""
     no_echo: bool = False
     """Whether the outputs are secret."""

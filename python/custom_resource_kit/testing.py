@@ -8,15 +8,27 @@ import uuid
 from collections.abc import Callable, Mapping
 from contextlib import nullcontext
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import TYPE_CHECKING, Any, Generic, TypedDict, TypeVar, cast, overload
 
 from ._aws_guard import reject_aws_calls
 from ._cdk.conversion import Converter
+from ._cdk.returned import parse_outputs
+from ._handler import BaseHandler
 from ._wire import NOTHING_CREATED, split_physical_id, stringify_scalar
 
 __all__ = ["DeploymentFailed", "LocalResource", "StackStuck"]
 
-Outputs = dict[str, str | list[str]]
+Attributes = dict[str, str | list[str]]
+
+# Before Python 3.13, only type checkers know a default.
+if TYPE_CHECKING:
+    import typing_extensions
+    from typing_extensions import Unpack
+
+    P = typing_extensions.TypeVar("P", default=object)
+    Outputs = typing_extensions.TypeVar("Outputs", default=Attributes)
+else:
+    P, Outputs = TypeVar("P"), TypeVar("Outputs")
 
 _DEFAULT_TIMEOUT_SECONDS = 300
 _MAX_POLLS = 720  # An hour of polls, at the shortest interval.
@@ -31,7 +43,15 @@ class StackStuck(Exception):
     """A rollback or a Delete has failed. In AWS, you would have to repair the stack by hand."""
 
 
-class LocalResource:
+class _Options(TypedDict, total=False):
+    stack_name: str
+    logical_resource_id: str
+    resource_type: str
+    timeout: float | None
+    allow_aws_credentials: bool
+
+
+class LocalResource(Generic[P, Outputs]):
     """A stack with one custom resource, whose handler is a `Handler` or a `NamedHandler`.
 
     It sends what CloudFormation sends: a Delete after a failed Create, an Update with the old properties after a
@@ -51,6 +71,12 @@ class LocalResource:
         connection fails, and the method raises `RuntimeError`
     """
 
+    @overload
+    def __init__(self: LocalResource, handler: BaseHandler[Any, object], **options: Unpack[_Options]) -> None: ...
+    @overload
+    def __init__(self, handler: BaseHandler[P, Outputs], **options: Unpack[_Options]) -> None: ...
+    @overload
+    def __init__(self: LocalResource, handler: Callable[[Any, Any], Any], **options: Unpack[_Options]) -> None: ...
     def __init__(
         self,
         handler: Callable[[Any, Any], Any],
@@ -81,11 +107,14 @@ class LocalResource:
 
     @property
     def outputs(self) -> Outputs:
-        """The attributes that the stack can read. As in CloudFormation, they are strings and lists of strings."""
-        return self._state.outputs if self._state else {}
+        """What the stack can read: an instance of the handler's outputs' class, or else strings and lists of them."""
+        kind = self._handler._definition.outputs if isinstance(self._handler, BaseHandler) else None
+        if kind is not None:
+            return cast("Outputs", parse_outputs(kind, self._expect_state().outputs))
+        return cast("Outputs", self._state.outputs if self._state else {})
 
-    def create(self, properties: object = None, /, **members: object) -> Outputs:
-        """Creates the resource from a dict, a dataclass or keyword arguments, and returns its outputs."""
+    def create(self, properties: P | None = None, /, **members: object) -> Outputs:
+        """Creates the resource from an instance, a dict or keyword arguments, and returns its outputs."""
         self._expect_missing()
         wanted = _merge(properties, {}, members)
         response = self._send("Create", wanted)
@@ -95,8 +124,8 @@ class LocalResource:
         self._state = _read_state(response, wanted)
         return self.outputs
 
-    def update(self, properties: object = None, /, **changes: object) -> Outputs:
-        """Updates the resource, and returns its outputs. Pass all properties as a dict, or the changes as keywords.
+    def update(self, properties: P | None = None, /, **changes: object) -> Outputs:
+        """Updates the resource, and returns its outputs. Pass all properties as one value, or the changes as keywords.
 
         A replacement is followed by the Delete for the old thing.
         """
@@ -105,7 +134,7 @@ class LocalResource:
             self._clean_up(old)
         return self.outputs
 
-    def update_and_roll_back(self, properties: object = None, /, **changes: object) -> Outputs:
+    def update_and_roll_back(self, properties: P | None = None, /, **changes: object) -> Outputs:
         """Like `update`, but then another resource of the stack fails. Returns the outputs after the rollback."""
         old, new = self._expect_state(), self._send_update(properties, changes)
         if new.physical_id != old.physical_id:
@@ -119,7 +148,7 @@ class LocalResource:
         self._send_or_stick("Delete", self._expect_state())
         self._state = None
 
-    def import_thing(self, physical_resource_id: str, properties: object = None, /, **members: object) -> None:
+    def import_thing(self, physical_resource_id: str, properties: P | None = None, /, **members: object) -> None:
         """Starts from a resource that another handler has created, to test a move to this one. It sends no request.
 
         The move causes an Update even if no property changes, so `update()` without arguments then plays it.
@@ -204,7 +233,7 @@ class LocalResource:
 class _State:
     physical_id: str
     properties: Mapping[str, object]
-    outputs: Outputs
+    outputs: Attributes
     is_imported: bool = False
 
 

@@ -237,6 +237,13 @@ describe('the resource of a handler', () => {
     ['create', 'create must fail', inNode('defineHandler({ create: f, update: f, delete: f })')],
     ['apply in Python', 'write a named handler', inPython(define('Handler', 'apply', 'delete'))],
     ['create in Python', 'create must fail', inPython(define('kit.Handler', 'create', 'update', 'delete'))],
+    [
+      'declared outputs in Python',
+      'write a named handler',
+      inPython(
+        define('Handler', 'apply', 'delete').replace('= Handler()', ': Handler[A, B] = Handler(\n A,\n outputs=B,\n)'),
+      ),
+    ],
     ['a wrapper in Python', 'write a named handler', inPython(WRAPPER, {}, beside('Handler'))],
     ['an import in Python', 'write a named handler', inPython('from things import handler', {}, beside('Handler'))],
     [

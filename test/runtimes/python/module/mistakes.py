@@ -1,4 +1,4 @@
-"""mypy must reject each line that has a `type: ignore`, and accept the rest."""
+"""mypy and pyright must reject each line that has a `type: ignore`, and accept the rest."""
 
 from dataclasses import dataclass
 

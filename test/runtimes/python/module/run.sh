@@ -29,10 +29,10 @@ grep -qx 'Metadata-Version: 2.4' "$venv"/lib/python*/site-packages/cdk_custom_re
   { echo 'The release cannot upload this wheel. Set core-metadata-version to 2.4 in python/pyproject.toml.' >&2; exit 1; }
 
 "$venv/bin/ruff" check --no-cache --config python/pyproject.toml python lambda/database "$here"
-# With --strict, an unused `type: ignore` is an error, so mistakes.py proves that the types reject what it lists.
+# With --strict, an unused `type: ignore` is an error, so the last two files prove that the types reject what they list.
 # The files for apps need the CDK, so test/package/consumers checks their types.
 "$venv/bin/mypy" --strict --python-version 3.10 --cache-dir "$cache/mypy" --exclude '/(cdk\.py$|_cdk/)' \
-  python/custom_resource_kit lambda/database/wrapper.py "$here/mistakes.py"
+  python/custom_resource_kit lambda/database/wrapper.py "$here"/{mistakes,typed_outputs}.py
 
 export VECTORS=$cache/vectors.json
 node --import tsx "$here/vectors.ts" >"$VECTORS"

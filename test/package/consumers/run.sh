@@ -102,10 +102,12 @@ python_types() {
 python() {
   copy_app python
   cd "$work/python"
-  cp "$root"/docs/{start/getting-started-python,operate/lost-things,ready-made/{aws-call,deploy-task,bucket-*}}.md .
+  cp "$root"/docs/{start/getting-started-python,operate/lost-things,write/python-handlers,ready-made/{aws-call,deploy-task,bucket-*}}.md .
   python3 -m venv .venv
   .venv/bin/pip install --quiet --disable-pip-version-check --no-compile --requirement requirements.txt "$dist"/python/*.whl
-  PGLITE_SERVER=$root/node_modules/@electric-sql/pglite-socket/dist/scripts/server.js run_pytest
+  cp "$root"/test/runtimes/python/module/{mistakes,typed_outputs}.py .
+  npm install --no-audit --no-fund --prefix "$work/pyright" pyright@1.1.414
+  PYRIGHT=$work/pyright/node_modules/.bin/pyright PGLITE_SERVER=$root/node_modules/@electric-sql/pglite-socket/dist/scripts/server.js run_pytest
   # The oldest version that the manual allows.
   .venv/bin/pip install --quiet --disable-pip-version-check --no-compile --target "$work/python-oldest" --upgrade pydantic==2.8.0
   PYTHONPATH=$work/python-oldest run_pytest tests/test_random_types.py

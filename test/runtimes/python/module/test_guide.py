@@ -60,6 +60,19 @@ def test_each_sample_test_passes(name: str) -> None:
     getattr(import_module(module), name)()
 
 
+def test_the_topic_with_declared_outputs_passes_the_sample_for_it() -> None:
+    (typed,) = re.findall(r"^```py\n(@dataclass\nclass TopicOutputs.*?)^```$", GUIDE, re.MULTILINE | re.DOTALL)
+    (test,) = re.findall(r"^```py\n(outputs = LocalResource.*?)^```$", GUIDE, re.MULTILINE | re.DOTALL)
+    typed = typed.replace("...", "broker.create(topic.name, description=request.owner)")
+    (call,) = re.findall(r"`(NamedHandler\(Topic, TopicOutputs.*?)`", GUIDE)
+    typed = typed.replace("@handler.apply", f"handler = {call}\n@handler.apply")
+    imports = "from topic import *\nfrom custom_resource_kit.testing import LocalResource"
+
+    module = load("typed_topic", f"{imports}\n{typed}\nhandler.find(find)\nhandler.delete(delete)\n{test}")
+
+    assert module.outputs == module.TopicOutputs(url="topics/orders", retention_days=7)
+
+
 def test_the_decorated_handler_works_and_does_not_log_the_event(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -136,7 +149,7 @@ def test_with_read_a_client_that_was_deleted_by_hand_does_not_leave_the_stack_st
 
 @pytest.mark.parametrize("retention_days", [9999, "long"])
 def test_the_quoted_reasons_are_real(retention_days: object, monkeypatch: pytest.MonkeyPatch) -> None:
-    def configure(name: str, retention_days: int) -> None:
+    def configure(name: str, description: str, retention_days: int) -> None:
         raise ValueError("The retention is too long.")
 
     monkeypatch.setattr(import_module("broker"), "configure", configure)

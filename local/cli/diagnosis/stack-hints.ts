@@ -118,7 +118,7 @@ function findChangedIdHint(result: StackResult): string | undefined {
   if (result.reason === SERVICE_TOKEN_CHANGED) return SERVICE_TOKEN_HINT;
   if (result.events.some(({ reason }) => reason?.includes(THINGS_DIFFER_KEY))) return CONFIRMATION_HINT;
   if (mayBeFailedRename(result)) {
-    return 'If you renamed the construct, keep its old logical ID with overrideLogicalId.';
+    return 'If you renamed the construct, call Things.of(construct).keepLogicalIds with its old path.';
   }
   return undefined;
 }

@@ -24,6 +24,8 @@ const SITE = aFolder({ 'index.html': 'hi' });
 const JOB = 'exports.handler = async () => {};';
 const WITHOUT_READ = `exports.handler = require('cdk-custom-resource-kit/runtime').defineHandler({
   create() {}, update: 'replace', delete() {} });`;
+const NAMED = `exports.handler = require('cdk-custom-resource-kit/runtime').defineNamedHandler({
+  replaceOn: ['name'], find() {}, apply() {}, delete() {} });`;
 const CONFIGURATION = "module.exports = { migrations: { directory: './migrations' } };";
 
 const secret = (action: string, more: Partial<kit.AwsStateCall & kit.AwsChangeCall> = {}) => ({
@@ -45,6 +47,13 @@ const addReader = (stack: cdk.Stack, value: unknown) =>
 function fromEntry(files: Record<string, string>, options: kit.EntryHandlerOptions = {}): kit.ProviderHandler {
   return kit.ProviderHandler.fromEntry(path.join(aFolder({ 'package.json': '{}', ...files }), 'main.js'), options);
 }
+
+const addThing = (stack: cdk.Stack, handler = aHandler(), removalPolicy?: cdk.RemovalPolicy) =>
+  new kit.TypedCustomResource(stack, 'Thing', {
+    provider: aProvider(stack, { handler }),
+    resourceType: 'Custom::Thing',
+    removalPolicy,
+  });
 
 /** Reads a field of a response. */
 const read =
@@ -152,6 +161,7 @@ export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'py
     });
     addTask(stack, kit.Job.fromHandler(handler, { vpc, database: kit.JobDatabase.fromInstance(instance) }));
   },
+  notMoved: (stack) => kit.Things.of(addThing(stack)).movedFrom({ path: 'Old' }),
   objectsArePruned: (stack) => {
     const bucket = new s3.Bucket(stack, 'Bucket');
     new BucketDeployment(stack, 'Files', { destinationBucket: bucket, sources: [Source.asset(SITE)] });
@@ -181,6 +191,8 @@ export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'py
     const { queueUrl } = new cdk.aws_sqs.Queue(addStack(stack), 'Queue');
     addTask(stack, kit.Job.lambdaFunction(aFunction(stack)), { rerunOn: [queueUrl] });
   },
+  rollbackDeletesRetained: (stack) =>
+    addThing(stack, fromEntry({ 'main.js': NAMED }), cdk.RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE),
   sameThing: (stack) => {
     const props = { provider: aProvider(stack), resourceType: 'Custom::User', properties: { name: 'bob' } };
     for (const id of ['Bob', 'Owner']) new kit.TypedCustomResource(stack, id, { ...props, namedBy: ['name'] });
@@ -208,6 +220,7 @@ export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'py
     const transport = kit.ProviderTransport.snsTopic({ topic: new cdk.aws_sns.Topic(stack, 'Topic') });
     for (const id of ['First', 'Second']) new kit.ResourceProvider(stack, id, { handler: aHandler(), transport });
   },
+  unfitHandler: (stack) => kit.Things.of(addThing(stack)).adopt(),
   unmaskedOutput: read('IAM', 'createAccessKey', { UserName: 'mailer' }, 'AccessKey.SecretAccessKey'),
   unmaskedProperty: (stack) =>
     new kit.TypedCustomResource(stack, 'User', {

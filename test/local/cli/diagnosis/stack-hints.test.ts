@@ -61,7 +61,7 @@ test.each([
 });
 
 test.each([
-  ['CREATE_FAILED', 'If you renamed the construct, keep its old logical ID with overrideLogicalId.'],
+  ['CREATE_FAILED', 'If you renamed the construct, call Things.of(construct).keepLogicalIds with its old path.'],
   ['UPDATE_FAILED', "Use --logs to see the functions' logs."],
 ] as const)('an update that ends with %s because the thing exists gets the hint "%s"', (status, hint) => {
   const reason = 'role "bob" already exists';

@@ -1,0 +1,310 @@
+/** What `movedFrom`, `adopt` and `rerunOn` write into the template, and what they reject. */
+import * as cdk from 'aws-cdk-lib';
+import { Construct } from 'constructs';
+import { aThing, getProvider, type Kind, synth } from './support';
+import * as kit from '../../../../src';
+import { parseOutputNames } from '../../../../src/wire/declarations';
+import { aFunction } from '../../deploy-task/support';
+import { removeTemporaryFolders } from '../../support';
+
+afterAll(removeTemporaryFolders);
+
+const { Things } = kit;
+const RETAIN = { removalPolicy: cdk.RemovalPolicy.RETAIN };
+const RETAINED = { DeletionPolicy: 'Retain', UpdateReplacePolicy: 'Retain' };
+
+function aCall(scope: Construct, props: kit.AwsCallProps = {}): kit.AwsCall {
+  const call = (action: string) => ({ service: 'SSM', action, parameters: { Name: 'a' } });
+  const calls = { onCreate: call('putParameter'), onDelete: call('deleteParameter') };
+  return new kit.AwsCall(scope, 'Call', { identity: ['a'], resources: ['*'], ...calls, ...props });
+}
+
+describe('movedFrom', () => {
+  test.each<[kit.MovedFromOptions, string]>([
+    [{ stackName: 'Old' }, '#from=Old/Orders'],
+    [{ path: 'Sales' }, '#from=Shop/Sales'],
+    [{ path: 'Users/Bob' }, '#from=Shop/UsersBob'],
+    [{ stackName: 'Old', logicalId: 'Pinned' }, '#from=Old/Pinned'],
+  ])('with %j names the predecessor', (options, entry) => {
+    const { resources, errors } = synth((shop) => Things.of(aThing(shop, 'Orders')).movedFrom(options));
+
+    expect([errors, resources.Orders?.Properties?.OutputNames]).toEqual([[], expect.stringContaining(entry)]);
+  });
+
+  test('on a parent names the logical ID that each resource had below the old path', () => {
+    const declare = (scope: Construct) => ['Orders', 'Sales'].forEach((id) => aThing(scope, id));
+    const before = synth((shop) => declare(new Construct(shop, 'Users')));
+
+    const { resources } = synth((shop) => {
+      Things.of(shop).movedFrom({ stackName: 'Old', path: 'Users' });
+      declare(shop);
+    });
+
+    const oldIds = Object.keys(before.resources).filter((id) => id.startsWith('Users'));
+    const entries = [resources.Orders, resources.Sales].map((resource) => resource?.Properties?.OutputNames);
+    expect(entries).toEqual(oldIds.map((id) => `#from=Old/${id}`));
+  });
+
+  test('on a resource supersedes the call on its stack', () => {
+    const { resources } = synth((shop) => {
+      Things.of(shop).movedFrom({ stackName: 'Old' });
+      Things.of(aThing(shop, 'Orders')).movedFrom({ stackName: 'Other' });
+    });
+
+    expect(resources.Orders?.Properties?.OutputNames).toBe('#from=Other/Orders');
+  });
+
+  test.each<Kind>(['marked.js', 'marked.py'])(
+    'adds no dependency for %s, so that a retained old resource may use the new provider',
+    (kind) => {
+      const { errors, dependencies, resources } = synth((shop, app) => {
+        aThing(new cdk.Stack(app, 'Old'), 'Orders', kind, { ...RETAIN, provider: getProvider(shop, kind) });
+        Things.of(aThing(shop, 'Orders', kind)).movedFrom({ stackName: 'Old' });
+      });
+
+      expect([errors, dependencies, resources.Orders?.DeletionPolicy]).toEqual([[], [], 'Delete']);
+    },
+  );
+
+  test('forms no cycle in a command that loads no handler, such as cdk destroy', () => {
+    const declare = (shop: cdk.Stack, app: cdk.App): void => {
+      aThing(new cdk.Stack(app, 'Old'), 'Orders', 'marked.js', { ...RETAIN, provider: getProvider(shop, 'marked.js') });
+      Things.of(aThing(shop, 'Orders')).movedFrom({ stackName: 'Old' });
+    };
+
+    expect(synth(declare, { context: { 'aws:cdk:bundling-stacks': [] } }).errors).toEqual([]);
+  });
+
+  test.each<Kind>(['unmarked.js', 'unmarked.py', 'updates.js', 'imported'])(
+    'retains a resource of %s, and deploys it after the retained old one',
+    (kind) => {
+      const { errors, dependencies, resources } = synth((shop, app) => {
+        cdk.RemovalPolicies.of(shop).destroy();
+        aThing(new cdk.Stack(app, 'Old'), 'Orders', kind, RETAIN);
+        Things.of(aThing(shop, 'Orders', kind)).movedFrom({ stackName: 'Old' });
+      });
+
+      expect([errors, dependencies]).toEqual([[], ['Old']]);
+      expect(resources.Orders).toMatchObject({
+        ...RETAINED,
+        Properties: { OutputNames: '#from=Old/Orders,#retained' },
+      });
+    },
+  );
+
+  test('lets nothing take a thing without a mark from a resource that is not retained, and warns', () => {
+    const { errors, warnings, resources } = synth((shop, app) => {
+      aThing(new cdk.Stack(app, 'Old'), 'Orders', 'unmarked.js');
+      Things.of(aThing(shop, 'Orders', 'unmarked.js')).movedFrom({ stackName: 'Old' });
+    });
+
+    expect([errors, warnings]).toEqual([[], ['Shop: notMoved']]);
+    expect(resources.Orders?.Properties?.OutputNames).toBe('#from=Old/Orders');
+  });
+
+  test.each<[string, (shop: cdk.Stack) => Construct]>([
+    ['a handler that is not named', (shop) => aThing(shop, 'Orders', 'updates.js')],
+    ['an imported provider', (shop) => aThing(shop, 'Orders', 'imported')],
+    ['an AwsCall', aCall],
+    ['a DeployTask', (shop) => new kit.DeployTask(shop, 'Task', { job: kit.Job.lambdaFunction(aFunction(shop)) })],
+    ['a nested stack below the scope', (shop) => (aThing(new cdk.NestedStack(shop, 'Data'), 'Orders'), shop)],
+  ])('is an error for %s', (_, declare) => {
+    expect(synth((shop) => Things.of(declare(shop)).movedFrom({ stackName: 'Old' })).errors).toEqual([
+      'Shop: notMoved',
+    ]);
+  });
+
+  test('is an error for a thing whose ID the service assigns, even if the old resource is retained', () => {
+    const { errors } = synth((shop, app) => {
+      aThing(new cdk.Stack(app, 'Old'), 'Orders', 'assigned.js', RETAIN);
+      Things.of(aThing(shop, 'Orders', 'assigned.js')).movedFrom({ stackName: 'Old' });
+    });
+
+    expect(errors).toEqual(['Shop: notMoved']);
+  });
+
+  test('sends an AwsCall no declaration', () => {
+    const { errors, resources } = synth((shop, app) => {
+      aCall(new cdk.Stack(app, 'Old'), RETAIN);
+      Things.of(aCall(shop)).movedFrom({ stackName: 'Old' });
+    });
+
+    expect(errors).toEqual([]);
+    expect(JSON.stringify(resources)).not.toMatch(/#from|#retained/);
+  });
+
+  test.each<[string, string]>([
+    ['its name', 'Prod-Old'],
+    ['its ID', 'Old'],
+  ])('is an error of the old stack, given by %s, if that lacks the old resource', (_, stackName) => {
+    const { errors } = synth((_shop, app) => {
+      const stage = new cdk.Stage(app, 'Prod');
+      getProvider(new cdk.Stack(stage, 'Old'), 'marked.js');
+      Things.of(aThing(new cdk.Stack(stage, 'New'), 'Orders')).movedFrom({ stackName });
+    });
+
+    expect(errors).toEqual(['Prod-Old: notMoved']);
+  });
+
+  test('finds an old resource that keeps an earlier logical ID, in a later stack', () => {
+    const { errors } = synth((shop, app) => {
+      Things.of(aThing(shop, 'Orders')).movedFrom({ stackName: 'Old', path: 'First' });
+      Things.of(aThing(new cdk.Stack(app, 'Old'), 'Second')).keepLogicalIds('First');
+    });
+
+    expect(errors).toEqual([]);
+  });
+
+  test('takes the name of a nested stack as a token', () => {
+    const { errors, resources } = synth((shop) => {
+      const { stackName } = getProvider(new cdk.NestedStack(shop, 'Data'), 'marked.js').node.scope as cdk.Stack;
+      Things.of(aThing(shop, 'Orders')).movedFrom({ stackName });
+    });
+
+    expect([errors, JSON.stringify(resources.Orders)]).toEqual([[], expect.stringMatching(/#from=.*DataNestedStack/)]);
+  });
+
+  test.each<[string, unknown, string]>([
+    ['no other place', {}, 'names this very resource'],
+    ['a path and a logical ID', { path: 'A', logicalId: 'B' }, 'either path or logicalId'],
+    ['a misspelled option', { stack: 'Old' }, 'either path or logicalId'],
+    ['a string', 'Old', 'takes an object'],
+    ["a stack's path", { stackName: 'Prod/Old' }, 'stackName must be'],
+    ['a path as the logical ID', { logicalId: 'Users/Bob' }, 'logicalId must be'],
+  ])('with %s is rejected', (_, options, words) => {
+    expect(() => synth((shop) => Things.of(aThing(shop, 'Orders')).movedFrom(options as never))).toThrow(words);
+  });
+
+  test('is rejected for a scope without a custom resource, and a logical ID for two', () => {
+    const two = (shop: cdk.Stack) => (aThing(shop, 'Orders'), aThing(shop, 'Sales'), shop);
+
+    expect(() => synth((shop) => Things.of(new cdk.aws_sqs.Queue(shop, 'Queue')).movedFrom())).toThrow('finds 0');
+    expect(() => synth((shop) => Things.of(two(shop)).movedFrom({ logicalId: 'Old' }))).toThrow('finds 2');
+  });
+});
+
+describe('adopt', () => {
+  test.each<Kind>(['marked.js', 'unmarked.js', 'marked.py'])('retains a resource of %s under any policy', (kind) => {
+    const { errors, resources } = synth((shop) => {
+      cdk.RemovalPolicies.of(shop).destroy();
+      Things.of(aThing(shop, 'Orders', kind)).adopt();
+    });
+
+    expect(errors).toEqual([]);
+    expect(resources.Orders).toMatchObject({ ...RETAINED, Properties: { OutputNames: '#adopt' } });
+  });
+
+  test.each<Kind>(['updates.js', 'applies.py', 'imported'])('is an error for %s', (kind) => {
+    expect(synth((shop) => Things.of(aThing(shop, 'Orders', kind)).adopt()).errors).toEqual(['Shop: unfitHandler']);
+  });
+
+  test('is rejected for an AwsCall, and for several resources', () => {
+    const two = (shop: cdk.Stack) => (aThing(shop, 'Orders'), aThing(shop, 'Sales'), shop);
+
+    expect(() => synth((shop) => Things.of(aCall(shop)).adopt())).toThrow('finds 0');
+    expect(() => synth((shop) => Things.of(two(shop)).adopt())).toThrow('finds 2. Call it on each of them.');
+  });
+});
+
+describe('rerunOn', () => {
+  const rerun = (getValues: (shop: cdk.Stack) => unknown, kind?: Kind) =>
+    synth((shop) => Things.of(aThing(shop, 'Orders', kind)).rerunOn(getValues(shop) as never));
+  const send = (...values: unknown[]): unknown => rerun(() => values).resources.Orders?.Properties?.OutputNames;
+
+  test('sends another string for each list of values, which does not show them', () => {
+    const sent = [send('hunter2'), send('hunter3'), send(1), send('1'), send('a', 'b'), send('a,b')];
+
+    expect(new Set(sent).size).toBe(sent.length);
+    expect([sent[0], sent.join()]).toEqual([send('hunter2'), expect.not.stringContaining('hunter')]);
+  });
+
+  test('passes a token on, and its value comes last, where it declares nothing', () => {
+    const { resources } = synth((shop) => {
+      const things = Things.of(aThing(shop, 'Orders', 'marked.js', { outputs: { login: kit.OutputType.STRING } }));
+      things.rerunOn([cdk.Lazy.string({ produce: () => ',#adopt,' })]);
+      things.movedFrom({ stackName: 'Old' });
+    });
+    const sent = resources.Orders?.Properties?.OutputNames;
+
+    expect(sent).toBe('login,#from=Old/Orders,#rerun=[",#adopt,"]');
+    expect(parseOutputNames(sent)).toEqual({ outputs: ['login'], declared: ['#from=Old/Orders'] });
+  });
+
+  test.each<[Kind, string[]]>([
+    ['marked.js', []],
+    ['applies.js', []],
+    ['updates.js', []],
+    ['marked.py', []],
+    ['applies.py', []],
+    ['replaces.js', ['Shop: unfitHandler']],
+    ['creates.py', ['Shop: unfitHandler']],
+    ['imported', ['Shop: unfitHandler']],
+  ])('on %s has the errors %j', (kind, errors) => {
+    expect(rerun(() => [1], kind).errors).toEqual(errors);
+  });
+
+  const aPassword = (shop: cdk.Stack) => new cdk.CfnParameter(shop, 'Password', { noEcho: true });
+  const SECRET = cdk.SecretValue.secretsManager('db');
+
+  test.each<[string, (shop: cdk.Stack) => unknown]>([
+    ['a SecretValue', () => SECRET],
+    ['a dynamic reference', () => `v${SECRET.unsafeUnwrap()}`],
+    ['a lazy one', () => cdk.Lazy.string({ produce: () => SECRET.unsafeUnwrap() })],
+    ['a NoEcho parameter', (shop) => aPassword(shop).valueAsString],
+    ['its logical ID', (shop) => (aPassword(shop), cdk.Fn.sub('${Password}'))],
+    ['an attribute', (shop) => new cdk.aws_iam.CfnAccessKey(shop, 'Key', { userName: 'bob' }).attrSecretAccessKey],
+  ])('rejects a secret as %s', (_, getSecret) => {
+    expect(() => rerun((shop) => [{ nested: getSecret(shop) }])).toThrow('rerunOn must not refer to a secret');
+  });
+
+  test("rejects the parent's NoEcho parameter in a nested stack", () => {
+    const declare = (shop: cdk.Stack) =>
+      Things.of(aThing(new cdk.NestedStack(shop, 'Data'), 'Orders')).rerunOn([aPassword(shop).valueAsString]);
+
+    expect(() => synth(declare)).toThrow('rerunOn must not refer to a secret');
+  });
+
+  test("is an error for another stack's value, which would not change the template", () => {
+    const { errors } = rerun(({ node }) => [new cdk.aws_sqs.Queue(new cdk.Stack(node.root, 'Other'), 'Q').queueUrl]);
+
+    expect(errors).toEqual(['Shop: rerunOnOtherStack']);
+  });
+
+  test.each<[unknown, string]>([
+    ['v2', 'rerunOn must be a list'],
+    [[new Date(0)], 'rerunOn[0]'],
+  ])('rejects %j', (values, words) => {
+    expect(() => rerun(() => values)).toThrow(words);
+  });
+
+  test('points an AwsCall to its own prop', () => {
+    expect(() => synth((shop) => Things.of(aCall(shop)).rerunOn([1]))).toThrow('have their own rerunOn');
+  });
+});
+
+describe('RETAIN_ON_UPDATE_OR_DELETE', () => {
+  const POLICY = { removalPolicy: cdk.RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE };
+
+  test.each<[string, (shop: cdk.Stack) => unknown]>([
+    ['in TypeScript', (shop) => aThing(shop, 'Orders', 'marked.js', POLICY)],
+    ['in Python', (shop) => aThing(shop, 'Orders', 'marked.py', POLICY)],
+    ['by an aspect', (shop) => (aThing(shop, 'Orders'), cdk.RemovalPolicies.of(shop).retainOnUpdateOrDelete())],
+  ])('is an error for a named handler with marks, %s', (_, declare) => {
+    expect(synth(declare).errors).toEqual(['Shop: rollbackDeletesRetained']);
+  });
+
+  test.each<[string, (shop: cdk.Stack) => unknown]>([
+    ['without marks', (shop) => aThing(shop, 'Orders', 'unmarked.js', POLICY)],
+    ['in a nested stack', (shop) => aThing(new cdk.NestedStack(shop, 'Data'), 'Orders', 'marked.js', POLICY)],
+    ['with adopt', (shop) => Things.of(aThing(shop, 'Orders', 'marked.js', POLICY)).adopt()],
+    [
+      'for an object in S3',
+      (shop) => {
+        const source = kit.ObjectSource.string('a');
+        new kit.BucketObject(shop, 'Object', { bucket: new cdk.aws_s3.Bucket(shop, 'B'), key: 'a', source, ...POLICY });
+      },
+    ],
+  ])('is allowed %s', (_, declare) => {
+    expect(synth(declare).errors).toEqual([]);
+  });
+});

@@ -19,6 +19,23 @@ test("the timestamp for a job's jar is that of the Java app in test/package/cons
   expect(read('test/package/consumers/java/pom.xml')).toContain(block?.code);
 });
 
+test('each file in the tutorial in Go is that of examples/feature-flag-go', () => {
+  const blocks = parseCodeBlocks(read('docs/start/getting-started-go.md')).filter(({ language }) => language === 'go');
+
+  expect(blocks).not.toEqual([]);
+  for (const { code } of blocks) {
+    const [comment = '', ...lines] = code.split('\n');
+    const source = read(`examples/feature-flag-go/${comment.replace('// ', '')}`);
+    expect(source.slice(source.indexOf('package main'))).toBe(lines.join('\n'));
+  }
+});
+
+test('the manual has the aws-cdk-go that the Go module is generated from', () => {
+  const { dependencies } = JSON.parse(read('scripts/go/package.json'));
+
+  expect(read('docs/start/languages.md')).toContain(`aws-cdk-go ${dependencies['aws-cdk-lib']} or later`);
+});
+
 test.each([
   ['rows-from-a-file.md', 'table-rows', ['plans.json', 'stack.ts', 'handler.ts']],
   ['restored-setting.md', 'log-retention', ['handler/index.py']],

@@ -171,9 +171,7 @@ go() {
   synthesize go command go run .
   compare go "$work/go/handler/build" bootstrap provided.al2023
   deploy go Users Topic Relay
-  print_sample go >sample/main.go
-  command go build -tags lambda.norpc -o sample/build/bootstrap ./sample
-  if (cd "$root" && npx tsx "$here/go-sample.ts" "$work/go/sample/build"); then add_results 1 0; else add_results 0 1; fi
+  if (cd "$root" && npx tsx "$here/go-tutorial.ts"); then add_results 1 0; else add_results 0 1; fi
 }
 
 [ "$*" = python_types ] || typescript

@@ -18,6 +18,7 @@ install() {
   mkdir -p "$work/$1/node_modules"
   cd "$work/$1"
   cp -r "$3" "$here/../tsconfig.json" .
+  rm -rf examples/feature-flag-go # test/package/consumers compiles it.
   cp "$here/library-app.ts.txt" examples/jsii-library/app.ts
   echo '{ "private": true }' >package.json
   ln -s "$root"/node_modules/* node_modules

@@ -67,8 +67,14 @@ export async function readProgress(client: Client, name: string): Promise<Progre
   return progress ?? { copiedTo: 0, newestId: 0 };
 }
 
-export async function finishTable(client: Client, owner: string, name: string): Promise<void> {
-  await client.query(`COMMENT ON TABLE ${client.escapeIdentifier(name)} IS ${client.escapeLiteral(owner)}`);
+export async function markTable(
+  client: Client,
+  owner: string,
+  name: string,
+  { isFinished }: Pick<Table, 'isFinished'>,
+): Promise<void> {
+  const comment = isFinished ? owner : RESTORING + owner;
+  await client.query(`COMMENT ON TABLE ${client.escapeIdentifier(name)} IS ${client.escapeLiteral(comment)}`);
 }
 
 export async function dropTable(client: Client, name: string): Promise<void> {

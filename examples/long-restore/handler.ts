@@ -1,6 +1,6 @@
 /** The provider's handler. `apply` starts the restore, and each `poll` copies one batch. */
 import { restoredTable } from './contract';
-import { copyRows, createTable, dropTable, findTable, finishTable, readProgress, withDatabase } from './database';
+import { copyRows, createTable, dropTable, findTable, markTable, readProgress, withDatabase } from './database';
 import { defineNamedHandler } from 'cdk-custom-resource-kit/runtime';
 
 export const handler = defineNamedHandler(restoredTable, {
@@ -9,7 +9,8 @@ export const handler = defineNamedHandler(restoredTable, {
   // If an earlier attempt has left the table unfinished, the restore continues from its last row.
   apply: async ({ properties: { name }, owner }, found) =>
     withDatabase(async (client) => {
-      if (!found) await createTable(client, owner, name);
+      if (found) await markTable(client, owner, name, found);
+      else await createTable(client, owner, name);
       const progress = await readProgress(client, name);
       return found?.isFinished ? { outputs: { newestId: progress.copiedTo } } : { pending: progress };
     }),
@@ -20,7 +21,7 @@ export const handler = defineNamedHandler(restoredTable, {
       await copyRows(client, name, rowsAtATime);
       const progress = await readProgress(client, name);
       if (progress.copiedTo !== progress.newestId) return { pending: progress };
-      await finishTable(client, owner, name);
+      await markTable(client, owner, name, { isFinished: true });
       return { outputs: { newestId: progress.copiedTo } };
     }),
 

@@ -1,6 +1,6 @@
 /** The provider's handler. The runtime calls `apply` and `delete` only if no other owner has the name. */
 import { postgresDatabase } from './contract';
-import { createDatabase, dropDatabase, findDatabase, setConnectionLimit, withServer } from './server';
+import { createDatabase, dropDatabase, findDatabase, setConnectionLimit, setMark, withServer } from './server';
 import { defineNamedHandler } from 'cdk-custom-resource-kit/runtime';
 
 const INSTEAD = 'add a second database with another name, copy the data, and then remove this one.';
@@ -12,7 +12,8 @@ export const handler = defineNamedHandler(postgresDatabase, {
     withServer(mask, async (server) => {
       // A replacement would be empty. Its rollback changes the name too, but finds the database.
       if (!found && changed.includes('name')) throw new Error(`The name cannot change. Restore it, or ${INSTEAD}`);
-      if (!found) await createDatabase(server, name, locale, owner);
+      if (!found) await createDatabase(server, name, locale);
+      await setMark(server, name, owner);
 
       // A new database is compared too, because PostgreSQL stores `POSIX` as `C`, which would fail every Update.
       const database = found ?? (await findDatabase(server, name));

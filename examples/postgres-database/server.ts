@@ -36,13 +36,16 @@ export async function findDatabase(server: Client, name: string): Promise<Databa
   return rows[0];
 }
 
-/**
- * CREATE DATABASE cannot run in a transaction, so a crash between these statements leaves an empty database without a
- * mark, which you must drop before the next deployment.
- */
-export async function createDatabase(server: Client, name: string, locale: string, mark: string): Promise<void> {
+export async function createDatabase(server: Client, name: string, locale: string): Promise<void> {
   // Only template0 allows another locale: https://www.postgresql.org/docs/current/sql-createdatabase.html
   await server.query(`CREATE DATABASE ${escapeIdentifier(name)} TEMPLATE template0 LOCALE ${escapeLiteral(locale)}`);
+}
+
+/**
+ * CREATE DATABASE cannot run in a transaction, so a crash before this statement leaves an empty database without a
+ * mark, which you must drop before the next deployment.
+ */
+export async function setMark(server: Client, name: string, mark: string): Promise<void> {
   await server.query(`COMMENT ON DATABASE ${escapeIdentifier(name)} IS ${escapeLiteral(mark)}`);
 }
 

@@ -1,5 +1,5 @@
 /** Tests how the handler of examples/long-restore deals with an interrupted Create, on a real database. */
-import { finishTable, withDatabase } from '../../../examples/long-restore/database';
+import { markTable, withDatabase } from '../../../examples/long-restore/database';
 import { handler } from '../../../examples/long-restore/handler';
 import { DELIVERY_RETURN, DELIVERY_VARIABLE, UNKNOWN } from '../../../src/wire';
 import { fillArchive } from '../../support/fakes/archive';
@@ -35,7 +35,9 @@ test('an unfinished table is adopted by the next Create, and dropped when that i
 
 test('a retained table is kept when it is declared again and that Create is interrupted', async () => {
   await create();
-  await withDatabase(async (client) => finishTable(client, `${StackId}/${LogicalResourceId}`, 'orders'));
+  await withDatabase(async (client) =>
+    markTable(client, `${StackId}/${LogicalResourceId}`, 'orders', { isFinished: true }),
+  );
   expect(JSON.stringify(await create())).toContain('SUCCESS');
 
   await rollBack();

@@ -1,6 +1,5 @@
 /** What the guard against renames assumes. Each question renames a real resource, whose Delete removes its object. */
 import { isDeepStrictEqual } from 'node:util';
-import { CfnResource } from 'aws-cdk-lib';
 import { type Case, DATA, EMULATOR_GAPS, THING } from './acceptance/case';
 import { CaseStack, type Synthesized } from './acceptance/case-stack';
 import { declareObject } from './acceptance/resource-cases';
@@ -9,6 +8,7 @@ import type { DeployOptions } from './account';
 import type { ProbeStack } from './probe';
 import { type Answer, GAPS, type Question } from './question';
 import { THINGS_DIFFER_KEY } from '../../src/wire/rename-guard';
+import { Things } from 'cdk-custom-resource-kit';
 
 /** The guard mentions `--orphan` only if it cannot read the stack's status, which its role must allow. */
 const REJECTION = new RegExp(`${THINGS_DIFFER_KEY}=(\\w+)(?!.*--orphan)`, 's');
@@ -51,11 +51,10 @@ export const RENAME_QUESTIONS: readonly Question[] = [
   },
 ];
 
-function buildCase(id: string, key: string, logicalId?: string): Case {
+function buildCase(id: string, key: string, oldPath?: string): Case {
   const define: Case['define'] = (stack, place) => {
     const resource = declareObject(stack, place, id, key);
-    const { defaultChild } = resource.node;
-    if (logicalId !== undefined && CfnResource.isCfnResource(defaultChild)) defaultChild.overrideLogicalId(logicalId);
+    if (oldPath !== undefined) Things.of(resource).keepLogicalIds(oldPath);
     return resource;
   };
   return { id: 'rename', minutes: READINGS.minutes, cents: 0.1, expected: THING, define };
@@ -124,7 +123,8 @@ async function playSteps(stack: CaseStack, options: DeployOptions): Promise<stri
 
   if (options.rollback) {
     // The guard's Update succeeds, so only the stack's status shows it that the reverse Update is a rollback.
-    const reason = await deploy('swap', stack.synth('2', SWAPPED), { ...rejected, objects: ['2'] });
+    // A confirmation holds only for the same properties, so both attempts have the version that fails.
+    const reason = await deploy('swap', stack.synth('3', SWAPPED), { ...rejected, objects: ['2'] });
     const confirmed = stack.synth('3', SWAPPED, { [THINGS_DIFFER_KEY]: REJECTION.exec(reason)?.[1] });
     await deploy('confirmed swap', confirmed, { ...rejected, reason: new RegExp(SIBLING_REASON), objects: ['2'] });
   }

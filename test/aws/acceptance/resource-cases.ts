@@ -1,13 +1,15 @@
 /** The providers and the ready-made resources, except for `DeployTask`. Each manages an object in S3. */
 import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { Annotations, CfnOutput, Duration, RemovalPolicy, type Stack } from 'aws-cdk-lib';
+import { Annotations, CfnOutput, Duration, NestedStack, RemovalPolicy, type Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { type Case, DATA, OUTPUT, type Place, REPLACED, THING } from './case';
 import { createFunction } from './function';
 import * as kit from 'cdk-custom-resource-kit';
 
+const MARKED_HANDLER = path.join(__dirname, 'handlers', 'marked.handler.ts');
+const UNMARKED_HANDLER = path.join(__dirname, 'handlers', 'unmarked.handler.ts');
 const NODE_HANDLER = path.join(__dirname, 'handlers', 'object.handler.ts');
 const POLLED_HANDLER = path.join(__dirname, 'handlers', 'polled.handler.ts');
 const REPLACED_HANDLER = path.join(__dirname, 'handlers', 'replaced.handler.ts');
@@ -91,6 +93,28 @@ export const RESOURCE_CASES: readonly Case[] = [
     define: (stack, place) => {
       const provider = createProvider(stack, REPLACED_HANDLER, { transport: kit.ProviderTransport.snsTopic() });
       return declareThing(stack, place, { provider, properties: { failOn: '3' } });
+    },
+  },
+  {
+    id: 'move',
+    ...CHEAP,
+    define: (stack, place) => {
+      const scope = place.version === '1' ? stack : new NestedStack(stack, 'Nested');
+      const thing = declareThing(scope, place, { provider: createProvider(stack, MARKED_HANDLER) });
+      if (place.version === '2') kit.Things.of(thing).movedFrom({ path: 'Thing' });
+      return thing;
+    },
+  },
+  {
+    id: 'new-name',
+    ...CHEAP,
+    // The rollback of version 3 restores `adopt`, which retains the thing.
+    expected: { ...THING, delete: ['2'] },
+    define: (stack, place) => {
+      const properties = { host: place.version === '1' ? 'old' : 'new' };
+      const thing = declareThing(stack, place, { provider: createProvider(stack, UNMARKED_HANDLER), properties });
+      if (place.version === '2') kit.Things.of(thing).adopt();
+      return thing;
     },
   },
   {

@@ -192,7 +192,7 @@ describe('the mark that the reason shows', () => {
   });
 });
 
-test('instead of cdk import, a record that has been given the short mark of physical-ids.md is adopted', async () => {
+test('a record that has been given the short mark of physical-ids.md is adopted', async () => {
   const { dns, stack } = await aDeployedStack();
   const [stackArn] = /^.*(?=\/)/.exec(stack.cloud.requests[0]?.StackId ?? '') ?? [];
   const comment = createHash('sha256').update(`${stackArn}/Shop`).digest('hex').slice(0, 32);

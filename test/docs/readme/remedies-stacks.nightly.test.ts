@@ -5,7 +5,15 @@ import { type App, CfnResource, CustomResource, RemovalPolicies, RemovalPolicy, 
 import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
 import { readPage } from './in-process-stack';
 import { LocalCloudFormation, succeeded } from '../../../local';
-import { AwsCall, DeployTask, Job, ProviderHandler, ProviderTransport, TypedCustomResource } from '../../../src';
+import {
+  AwsCall,
+  DeployTask,
+  Job,
+  ProviderHandler,
+  ProviderTransport,
+  Things,
+  TypedCustomResource,
+} from '../../../src';
 import {
   aFolder,
   aHandler,
@@ -164,10 +172,10 @@ describe('RemovalPolicies', () => {
 });
 
 test('renaming a table that a call and a job use changes no resource if it keeps its logical ID', () => {
-  function synthesize(id: string, logicalId?: string): Stack {
+  function synthesize(id: string, oldPath?: string): Stack {
     const stack = aStack();
     const table = new Table(stack, id, { partitionKey });
-    if (logicalId !== undefined) (table.node.defaultChild as CfnResource).overrideLogicalId(logicalId);
+    if (oldPath !== undefined) Things.of(table).keepLogicalIds(oldPath);
 
     const parameters = { TableName: table.tableName, Item: { id: { S: 'admin' } } };
     new AwsCall(stack, 'Row', {
@@ -180,7 +188,7 @@ test('renaming a table that a call and a job use changes no resource if it keeps
   }
   const deployed = synthesize('Table');
 
-  const renamed = synthesize('Orders', theOne(deployed, 'AWS::DynamoDB::Table')[0]);
+  const renamed = synthesize('Orders', 'Table');
 
   expect(getResources(renamed)).toEqual(getResources(deployed));
 });

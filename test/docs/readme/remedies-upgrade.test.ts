@@ -1,5 +1,5 @@
 /** Follows "From 0.10.0" in docs/archive/earlier-versions.md. test_guide.py does the same for Python. */
-import { aRecord, DNS_HANDLER, DNS_HANDLER_0_10_0, DnsService, edit, findAdvisedMark, VALUE } from './dns-service';
+import { aRecord, DNS_HANDLER, DNS_HANDLER_0_10_0, DnsService, edit, VALUE } from './dns-service';
 import { InProcessStack, RETAIN } from './in-process-stack';
 
 // `defineHandler` warns of the handler without `read`.
@@ -111,18 +111,6 @@ describe('the switch to a named handler', () => {
     const status = await stack.deploy(aRecord({ name: 'store' }), { code: dns.load(DNS_HANDLER), siblingFails: true });
 
     expect([status, dns.listNames()]).toEqual(['UPDATE_ROLLBACK_COMPLETE', left]);
-  });
-
-  test('going back to a record that the earlier handler retained succeeds with the advised mark', async () => {
-    const { dns, stack } = await aDeployedStack(DNS_HANDLER_0_10_0, RETAIN);
-    await stack.deploy(aRecord({ name: 'store' }, RETAIN));
-    await stack.deploy(aRecord({ name: 'store' }, RETAIN), { code: dns.load(DNS_HANDLER) });
-    expect(await stack.deploy(aRecord({ name: 'shop' }, RETAIN))).toBe('UPDATE_ROLLBACK_COMPLETE');
-
-    dns.setComment('shop', findAdvisedMark(stack.reason));
-
-    expect(await stack.deploy(aRecord({ name: 'shop' }, RETAIN))).toBe('UPDATE_COMPLETE');
-    expect(dns.listNames()).toEqual(['shop', 'store']);
   });
 });
 

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import * as path from 'node:path';
-import { CfnResource, Duration, Stack } from 'aws-cdk-lib';
+import { Duration, Stack } from 'aws-cdk-lib';
 import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
 import * as v from 'valibot';
 import { parseCodeBlocks } from './code-blocks';
@@ -13,7 +13,14 @@ import { defineHandler, defineHandlers, type LambdaHandler } from '../../../lamb
 import type { Handlers, PlainHandlers } from '../../../lambda/runtime/types/handlers';
 import { toRecord } from '../../../lambda/shared/values';
 import { LocalResource, succeeded } from '../../../local';
-import { AwsCall, ProviderHandler, ProviderTransport, ResourceProvider, TypedCustomResource } from '../../../src';
+import {
+  AwsCall,
+  ProviderHandler,
+  ProviderTransport,
+  ResourceProvider,
+  Things,
+  TypedCustomResource,
+} from '../../../src';
 import { defineResource } from '../../../src/contract';
 import { aTemplate, aThing, ScriptedCloud } from '../../local/support/scripted-cloud';
 import { aFolder, aHandler, anApp, aStack, removeTemporaryFolders } from '../../src/support';
@@ -654,16 +661,15 @@ describe('operate/troubleshooting.md', () => {
         onCreate: { service: 'SSM', action: 'PutParameter', parameters: { Name: '/a', Value: 'a' } },
         resources: ['*'],
       });
-      return [user.node.defaultChild, call.node.defaultChild?.node.defaultChild];
+      return { User: user, Call: call };
     };
     const before = synthesize((stack) => add(stack, ''));
     const logicalIds = ['User', 'Call'].map((name) => Object.keys(before).find((id) => id.startsWith(name)) ?? '');
     const [functionId] = [toRecord(before[logicalIds[0]!]?.Properties?.ServiceToken)['Fn::GetAtt']].flat().map(String);
 
     const after = synthesize((stack) => {
-      for (const [index, resource] of add(stack, 'Renamed', functionId).entries()) {
-        if (CfnResource.isCfnResource(resource)) resource.overrideLogicalId(logicalIds[index]!);
-      }
+      const renamed = Object.entries(add(stack, 'Renamed', functionId));
+      for (const [oldPath, construct] of renamed) Things.of(construct).keepLogicalIds(oldPath);
     });
 
     const listProperties = (resources: typeof before) => logicalIds.map((id) => resources[id]?.Properties);

@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { parseCodeBlocks } from './code-blocks';
 import { loadSample } from './in-process-stack';
-import { defineHandler } from '../../../lambda/runtime';
 import { toRecord } from '../../../lambda/shared/values';
 import { LocalResource, succeeded } from '../../../local';
 import { ERRORS } from '../../../src/private/warnings';
@@ -60,17 +59,19 @@ test.each([
   ['operate/moving-from-aws-cdk-lib.md', 'moved-record.handler.ts', '7c9e6679-7425-40de-944b-e07fc1f90ae7'],
 ])('in %s, %s deletes the new thing if a replacement fails after it has returned', async (page, file, movedId) => {
   const records = new Map<string, unknown>(movedId === undefined ? [] : [['www', {}]]);
-  const { handlers } = loadSample(page, file, {
+  const handler = loadSample(page, file, {
     findRecord: async (name: string) => records.get(name),
     putRecord: async (name: string, record: unknown) => void records.set(name, record),
     deleteRecord: async (name: string) => void records.delete(name),
-  }).kind!;
-  const create: typeof handlers.create = async (request) => ({
-    ...toRecord(await handlers.create(request)),
+  });
+  const { handlers } = handler.kind!;
+  const { create } = handlers;
+  const createLarge: typeof create = async (request) => ({
+    ...toRecord(await create(request)),
     outputs: { large: request.requestType === 'Update' ? 'x'.repeat(5000) : '' },
   });
-  // @ts-expect-error the type of a loaded handler does not show which methods it has
-  const resource = new LocalResource(defineHandler({ ...handlers, create }));
+  Object.assign(handlers, { create: createLarge });
+  const resource = new LocalResource(handler);
   const properties = { name: 'www', value: '192.0.2.1' };
   if (movedId === undefined) succeeded(await resource.create(properties));
   else await resource.importThing(movedId, properties);

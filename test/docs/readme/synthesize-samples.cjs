@@ -24,11 +24,19 @@ const OUTPUTS = Object.fromEntries(
 );
 const aResource = (scope, id) =>
   new kit.TypedCustomResource(scope, id, { provider, resourceType: 'Custom::User', outputs: OUTPUTS });
+const aNamedResource = (scope, id) => {
+  const handler = kit.ProviderHandler.fromEntry('lib/dns-record.handler.ts');
+  const provider = kit.ResourceProvider.getOrCreate(scope, 'Named', { handler });
+  return new kit.TypedCustomResource(scope, id, { provider, resourceType: 'Custom::Record', properties: { name: id } });
+};
 
 /** The values of the samples' `declare const` lines. Each is a global, and is created when it is first used. */
 const DECLARED = {
+  alice: aNamedResource,
   apiUrl: (scope, id) => new cdk.CfnParameter(scope, id).valueAsString,
   application: aFunction,
+  bob: aNamedResource,
+  broker: aFunction,
   bucket: (scope, id) => new cdk.aws_s3.Bucket(scope, id),
   call: aCall,
   client: (scope, id) => {
@@ -43,16 +51,23 @@ const DECLARED = {
   },
   fn: aFunction,
   mailer: aFunction,
+  nested: (scope, id) => new cdk.NestedStack(scope, id),
+  orders: aNamedResource,
   password: (scope, id) => new cdk.aws_secretsmanager.Secret(scope, id),
   project: (scope, id) =>
     new cdk.aws_codebuild.Project(scope, id, { buildSpec: cdk.aws_codebuild.BuildSpec.fromObject({}) }),
   provider: (scope, id) =>
     new kit.ResourceProvider(scope, id, { handler: kit.ProviderHandler.fromAsset('handler', 'index.handler') }),
   readers: () => ['ann', 'bob'],
+  robert: aNamedResource,
   scheduleRole: (scope, id) => new cdk.aws_iam.Role(scope, id, { assumedBy: new cdk.aws_iam.AccountRootPrincipal() }),
   service: () => web.service,
   sessions: aResource,
   stateMachineArn: () => 'arn:aws:states:eu-west-1:111122223333:stateMachine:backfill',
+  store: (scope, id) => {
+    aNamedResource(scope, id);
+    return aNamedResource(new cdk.Stack(scope.node.root, 'Store'), id).node.scope;
+  },
   table: (scope, id) => new cdk.aws_dynamodb.Table(scope, id, { partitionKey: { name: 'id', type: 'S' } }),
   topic: (scope, id) => new cdk.aws_sns.Topic(scope, id),
   upload: (scope, id) => new kit.BucketFolder(scope, id, { bucket, path: 'templates' }),

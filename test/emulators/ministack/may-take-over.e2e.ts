@@ -321,13 +321,15 @@ describe("the manual's first example", () => {
     expect([status, await row.read()]).toEqual(['ROLLBACK_COMPLETE', 'edited']);
     succeeded(await cloud!.destroy('Data'));
 
-    succeeded(await deploy(add(retain)));
-    succeeded(
-      await deploy(
-        add((code) => retain(accept(code))),
-        { name: 'Data' },
-      ),
-    );
+    const assembly = synthesize((app) => {
+      add(retain)(new Stack(app, 'Shop'));
+      const data = new Stack(app, 'Data');
+      add(accept)(data);
+      kit.Things.of(data).movedFrom({ stackName: 'Shop' });
+    });
+    succeeded(await cloud!.deploy('Shop', { assembly }));
+    await cloud!.deploy('Data', { assembly, forceRollback: true });
+    succeeded(await cloud!.deploy('Data', { assembly }));
     succeeded(await cloud!.destroy('Shop'));
     succeeded(await deploy(add(), { name: 'Data' }));
     expect(await row.read()).toBe('edited');

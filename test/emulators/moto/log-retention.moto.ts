@@ -105,7 +105,7 @@ test('another group restores the old one, and the rollback of that change restor
 });
 
 test.each([
-  ['the guard', true, 'keep their logical IDs'],
+  ['the guard', true, 'keepLogicalIds'],
   ['the mark', false, 'belongs to'],
 ])('%s fails a renamed construct, and the old one still restores the earlier value', async (_, hasGuard, reason) => {
   const name = await createGroup(7);

@@ -53,10 +53,10 @@ class Event:
     old_properties: dict[str, object]
     secret_properties: list[object] = field(repr=False)
     output_names: tuple[str, ...]
+    """The outputs that the stack declares."""
     declared: tuple[str, ...]
     """What `Things` declares in the new properties."""
     old_declared: tuple[str, ...]
-    """The outputs that the stack declares."""
     idempotency_token: str
     sent_at: float
     """When CloudFormation sent the request. Polls do not change it."""

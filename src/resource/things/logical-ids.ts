@@ -7,6 +7,10 @@ import { checkIs, misuse, spellNames } from '../../private/checks';
 const OLD_PATH = Symbol.for('cdk-custom-resource-kit.oldPath');
 const KEEPS_IDS = Symbol.for('cdk-custom-resource-kit.keepsLogicalIds');
 
+const OWN_SCHEME = spellNames(
+  "keepLogicalIds does not know this stack's own scheme of logical IDs. Call overrideLogicalId on each resource instead.",
+);
+
 export function keepLogicalIds(scope: IConstruct, path: string): void {
   const holder = Stack.isStack(scope) ? scope.nestedStackResource : scope;
   if (holder === undefined) {
@@ -60,15 +64,15 @@ function allocateByOldPaths(stack: Stack): void {
   Reflect.set(stack, KEEPS_IDS, true);
 
   const allocate: (element: CfnElement) => string = Reflect.get(stack, 'allocateLogicalId').bind(stack);
-  Reflect.set(stack, 'allocateLogicalId', (element: CfnElement): string => {
+  const isSet = Reflect.set(stack, 'allocateLogicalId', (element: CfnElement): string => {
     const inStack = element.node.scopes.slice(stack.node.scopes.length - 1);
     const scope = inStack.reverse().find((one) => Reflect.has(one, OLD_PATH));
     if (scope === undefined) return allocate(element);
-    if (allocate(element) === toLogicalId(element, stack, [])) {
-      return toLogicalId(element, scope, Reflect.get(scope, OLD_PATH));
-    }
 
-    const problem = "keepLogicalIds does not know this stack's own scheme of logical IDs.";
-    throw misuse(scope, spellNames(`${problem} Call overrideLogicalId on each resource instead.`));
+    if (allocate(element) !== toLogicalId(element, stack, [])) throw misuse(stack, OWN_SCHEME);
+    return toLogicalId(element, scope, Reflect.get(scope, OLD_PATH));
   });
+
+  // jsii makes the override of another language read-only.
+  if (!isSet) throw misuse(stack, OWN_SCHEME);
 }

@@ -9,27 +9,27 @@
  *
  * It is also an error if another root stack is in the app without the old resource, because it may be deployed first.
  */
-import { CfnResource, Stack, Stage } from 'aws-cdk-lib';
+import { CfnDeletionPolicy, CfnResource, Stack, Stage } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { Declarations, declare, isNamed, retain } from './declarations';
 import { areKnownToDiffer, misuse, spellName, spellNames } from '../../private/checks';
 import { findRootStack, listResources } from '../../private/dependencies';
 import { isInSelectedStack } from '../../private/selected-stacks';
 import { resolveResource } from '../../private/template-graph';
-import { addWarning } from '../../private/warnings';
+import { addWarning, addWarningInValidation } from '../../private/warnings';
 import { MOVED_FROM, OLD_IS_RETAINED } from '../../wire/declarations';
-import { isRetained } from '../rename-guard/claims';
+import { stripReservedProperties } from '../../wire/property-types';
 import { isGuarded } from '../rename-guard/guard';
 
 const NOT_NAMED = spellNames(
   'movedFrom protects only the things of named handlers, and synthesis does not see one. So this resource is created ' +
     'again, and the old one deletes its thing. If the creation takes the thing over, keep the old resource in the app ' +
-    'with RemovalPolicy.RETAIN for one deployment. If the handler is named, or nothing is lost, acknowledge this.',
+    'for one deployment, with RETAIN as its removalPolicy prop. If the handler is named, or nothing is lost, acknowledge this.',
 );
 
 const NOT_RETAINED = spellNames(
-  'The handler has no marks, so movedFrom takes the thing only from a resource that is still in the app, with ' +
-    'removalPolicy RETAIN. Keep that resource for one deployment.',
+  'The handler has no marks, so movedFrom takes the thing only from a resource that is still in the app, and ' +
+    'has RETAIN as its removalPolicy prop. Keep that resource for one deployment.',
 );
 
 export interface OldStack {
@@ -71,13 +71,30 @@ export function moveResource(declarations: Declarations, from: OldStack, oldId: 
   // `cdk destroy` and `cdk list` load no handler. A dependency forms a cycle if the old stack uses a provider in this one.
   if (forms.every((form) => form?.hasMark) || !isInSelectedStack(resource)) return;
 
-  const isKept = old !== undefined && isRetained(resolveResource(old));
+  // To render the old resource now would freeze its lazy values.
+  const isKept = old?.cfnOptions.deletionPolicy === CfnDeletionPolicy.RETAIN;
   if (!isKept && forms.every(isNamed)) return addWarning(scope, 'notMoved', NOT_RETAINED, { isHarmless: true });
   if (!isKept || !(forms.every(isNamed) || isGuarded(resource))) return addWarning(scope, 'notMoved', NOT_NAMED);
 
   if (!isReadyMade) declare(declarations, OLD_IS_RETAINED);
   resource.node.addDependency(old);
   [old, resource].forEach(retain);
+  resource.node.addValidation({ validate: () => rejectOtherValues(declarations, old) });
+}
+
+/** Without a mark, only equal properties show that the new resource takes the old one's thing, and no other. */
+function rejectOtherValues({ resource, scope }: Declarations, old: CfnResource): string[] {
+  const [before = {}, now = {}] = [old, resource].map((one) =>
+    stripReservedProperties(resolveResource(one).Properties),
+  );
+  const isLiteral = (name: string): boolean => typeof before[name] !== 'object' && typeof now[name] !== 'object';
+  const edited = Object.keys({ ...before, ...now }).filter((name) => isLiteral(name) && before[name] !== now[name]);
+
+  const message =
+    `The old resource has another ${edited.join(' and ')}, so this one could take another owner's thing. Keep the ` +
+    'properties as they are until the move has finished.';
+  if (edited.length > 0) addWarningInValidation(scope, 'notMoved', message);
+  return [];
 }
 
 function describeMissingResource({ node }: IConstruct, oldId: string): string {

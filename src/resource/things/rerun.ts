@@ -1,4 +1,5 @@
 /** Checks the values of `rerunOn`, and converts them to a string that changes with them. */
+import { Fn, Token } from 'aws-cdk-lib';
 import { Declarations } from './declarations';
 import { checkIs, misuse, spellName } from '../../private/checks';
 import { findRootStack } from '../../private/dependencies';
@@ -22,7 +23,8 @@ export function encodeRerunValues({ resource, scope }: Declarations, values: unk
   warnOfLostTokens(scope, { rerunOn: values });
   if (!hasUnresolved(values)) return sha256(canonicalJson(values)).slice(0, DIGEST_LENGTH);
 
-  const encoded = resource.stack.toJsonString(values);
+  // For a list token, aws-cdk-lib would add a custom resource of its own.
+  const encoded = resource.stack.toJsonString(Token.isUnresolved(values) ? joinList(values) : values.map(joinList));
   const validate = (): string[] => {
     const foreign = findReferences(values, scope).find(
       ({ element }) => findRootStack(element) !== findRootStack(scope),
@@ -34,6 +36,10 @@ export function encodeRerunValues({ resource, scope }: Declarations, values: unk
   };
   scope.node.addValidation({ validate });
   return encoded;
+}
+
+function joinList(value: unknown): unknown {
+  return Array.isArray(value) && Token.isUnresolved(value) ? Fn.join(',', value) : value;
 }
 
 function describeForeignValue(path: string): string {

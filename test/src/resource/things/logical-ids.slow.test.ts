@@ -117,6 +117,13 @@ test.each<[string, (stack: cdk.Stack) => unknown, string]>([
   expect(() => synth(declare)).toThrow(words);
 });
 
+test("a stack whose scheme is another language's is rejected", () => {
+  const declare = (stack: cdk.Stack): unknown =>
+    keep(aQueue(Object.defineProperty(stack, 'allocateLogicalId', { value: () => 'Own', writable: false })), 'Old');
+
+  expect(() => synth(declare)).toThrow('overrideLogicalId');
+});
+
 test('a stack with a scheme of its own is rejected, because the old IDs are unknown', () => {
   class PlainStack extends cdk.Stack {
     protected override allocateLogicalId(element: cdk.CfnElement): string {

@@ -92,6 +92,15 @@ describe('movedFrom', () => {
     },
   );
 
+  test("is an error without a mark if the properties differ, because they may name another owner's thing", () => {
+    const { errors } = synth((shop, app) => {
+      aThing(new cdk.Stack(app, 'Old'), 'Orders', 'unmarked.js', { ...RETAIN, properties: { name: 'mine' } });
+      Things.of(aThing(shop, 'Orders', 'unmarked.js')).movedFrom({ stackName: 'Old' });
+    });
+
+    expect(errors).toEqual(['Shop: notMoved']);
+  });
+
   test('lets nothing take a thing without a mark from a resource that is not retained, and warns', () => {
     const { errors, warnings, resources } = synth((shop, app) => {
       aThing(new cdk.Stack(app, 'Old'), 'Orders', 'unmarked.js');
@@ -228,6 +237,18 @@ describe('rerunOn', () => {
 
     expect(sent).toBe('login,#from=Old/Orders,#rerun=[",#adopt,"]');
     expect(parseOutputNames(sent)).toEqual({ outputs: ['login'], declared: ['#from=Old/Orders'] });
+  });
+
+  test.each<[string, (list: string[]) => unknown]>([
+    ['as the list', (list) => list],
+    ['in the list', (list) => [1, list]],
+  ])('takes a list token %s, and needs no further function for it', (_, wrap) => {
+    const { resources } = rerun((shop) =>
+      wrap(new cdk.CfnParameter(shop, 'Ids', { type: 'List<Number>' }).valueAsList),
+    );
+
+    expect(JSON.stringify(resources.Orders)).toContain('{"Ref":"Ids"}');
+    expect(Object.keys(resources)).toEqual(Object.keys(rerun(() => [1]).resources));
   });
 
   test.each<[Kind, string[]]>([

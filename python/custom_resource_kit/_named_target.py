@@ -108,7 +108,7 @@ class Target:
         return [f"{self.request.stack_id.split('/')[0]}/{one.replace('/', '/uuid/', 1)}" for one in addresses]
 
     def _is_bound(self, mark: str | None, holder: str, suffix: str) -> bool:
-        return mark in (bind_mark(plain, self.thing_id + suffix) for plain in (holder, shorten_mark(holder)))
+        return mark in [bind_mark(plain, self.thing_id + suffix) for plain in (holder, shorten_mark(holder))]
 
     def suggest_mark(self, mark: str | None) -> str:
         """Returns the mark for this ID, in the form that the thing has, or else in the form that fits every field."""

@@ -1,6 +1,7 @@
 /** Knows what each resource's handler can do for `Things`, and writes the declarations (../../wire/declarations.ts). */
 import { CfnDeletionPolicy, CfnResource } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
+import { findReplaceOn, ReplaceOn } from '../../packaging/node/replace-on';
 import { HandlerForm } from '../../packaging/python/handler-form';
 import { resolveResource } from '../../private/template-graph';
 import { addWarningInValidation } from '../../private/warnings';
@@ -18,6 +19,7 @@ export interface Declarations {
   readonly isReadyMade: boolean;
   /** The handlers that may get its requests, with undefined for one that synthesis cannot read. */
   readonly forms: readonly (HandlerForm | undefined)[];
+  readonly replaceOn?: ReplaceOn;
   /** The parts of `OutputNames`. */
   readonly entries: string[];
 }
@@ -33,6 +35,7 @@ export function acceptDeclarations(resource: CfnResource, served: Served, output
     scope: resource.node.scope ?? resource,
     isReadyMade: isShared(served.provider),
     forms: listForms(served),
+    replaceOn: findReplaceOn(served.provider, served.resourceType),
     entries: outputNames ? [outputNames] : [],
   };
   Reflect.set(resource, DECLARATIONS, declarations);

@@ -66,6 +66,7 @@ export function moveResource(declarations: Declarations, from: OldStack, oldId: 
   // The CLI shows only the errors of the stacks that it deploys.
   const otherRoot = from.stack && findRootStack(from.stack) !== findRootStack(resource) ? from.stack : undefined;
   if (otherRoot && old === undefined) addWarning(otherRoot, 'notMoved', describeMissingResource(scope, oldId));
+  if (old !== undefined) resource.node.addValidation({ validate: () => rejectOtherThing(declarations, old) });
   if (!isReadyMade) declare(declarations, `${MOVED_FROM}${from.name}/${oldId}`);
 
   // `cdk destroy` and `cdk list` load no handler. A dependency forms a cycle if the old stack uses a provider in this one.
@@ -79,21 +80,21 @@ export function moveResource(declarations: Declarations, from: OldStack, oldId: 
   if (!isReadyMade) declare(declarations, OLD_IS_RETAINED);
   resource.node.addDependency(old);
   [old, resource].forEach(retain);
-  resource.node.addValidation({ validate: () => rejectOtherValues(declarations, old) });
 }
 
-/** Without a mark, only equal properties show that the new resource takes the old one's thing, and no other. */
-function rejectOtherValues({ resource, scope }: Declarations, old: CfnResource): string[] {
-  const [before = {}, now = {}] = [old, resource].map((one) =>
-    stripReservedProperties(resolveResource(one).Properties),
-  );
-  const isLiteral = (name: string): boolean => typeof before[name] !== 'object' && typeof now[name] !== 'object';
-  const edited = Object.keys({ ...before, ...now }).filter((name) => isLiteral(name) && before[name] !== now[name]);
+/** The new resource would create or take another thing, and the old one would delete its own. */
+function rejectOtherThing({ resource, scope, replaceOn }: Declarations, old: CfnResource): string[] {
+  const [before = {}, now = {}] = [old, resource].map((one): Record<string, unknown> => {
+    const { Properties, Condition } = resolveResource(one);
+    return { ...stripReservedProperties(Properties), Condition };
+  });
 
-  const message =
-    `The old resource has another ${edited.join(' and ')}, so this one could take another owner's thing. Keep the ` +
-    'properties as they are until the move has finished.';
-  if (edited.length > 0) addWarningInValidation(scope, 'notMoved', message);
+  const names = typeof replaceOn === 'object' ? [...replaceOn, 'Condition'] : Object.keys({ ...before, ...now });
+  const literals = names.filter((name) => typeof before[name] !== 'object' && typeof now[name] !== 'object');
+  const edited = literals.filter((name) => before[name] !== now[name]).join(' and ');
+
+  const problem = `The old resource has another ${edited}, so its thing may not move, and be deleted.`;
+  if (edited) addWarningInValidation(scope, 'notMoved', `${problem} Keep both equal until the move has finished.`);
   return [];
 }
 

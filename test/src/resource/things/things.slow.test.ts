@@ -3,6 +3,7 @@ import * as cdk from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { aThing, getProvider, type Kind, synth } from './support';
 import * as kit from '../../../../src';
+import { findCfnResource } from '../../../../src/resource/typed-custom-resource';
 import { parseOutputNames } from '../../../../src/wire/declarations';
 import { aFunction } from '../../deploy-task/support';
 import { removeTemporaryFolders } from '../../support';
@@ -92,10 +93,25 @@ describe('movedFrom', () => {
     },
   );
 
-  test("is an error without a mark if the properties differ, because they may name another owner's thing", () => {
+  test.each<[Kind, Record<string, unknown>, string[]]>([
+    ['unmarked.js', { name: 'mine' }, ['Shop: notMoved']],
+    ['marked.js', { name: 'mine' }, ['Shop: notMoved']],
+    ['unmarked.py', { name: 'mine' }, ['Shop: notMoved']],
+    ['marked.js', { name: 'orders', size: 2 }, []],
+  ])('of %s, from a resource with %j, has the errors %j', (kind, properties, expected) => {
     const { errors } = synth((shop, app) => {
-      aThing(new cdk.Stack(app, 'Old'), 'Orders', 'unmarked.js', { ...RETAIN, properties: { name: 'mine' } });
-      Things.of(aThing(shop, 'Orders', 'unmarked.js')).movedFrom({ stackName: 'Old' });
+      aThing(new cdk.Stack(app, 'Old'), 'Orders', kind, { ...RETAIN, properties });
+      Things.of(aThing(shop, 'Orders', kind)).movedFrom({ stackName: 'Old' });
+    });
+
+    expect(errors).toEqual(expected);
+  });
+
+  test('is an error if a condition can switch only the old resource off', () => {
+    const { errors } = synth((shop, app) => {
+      const old = findCfnResource(aThing(new cdk.Stack(app, 'Old'), 'Orders'));
+      old.cfnOptions.condition = new cdk.CfnCondition(old.stack, 'Off', { expression: cdk.Fn.conditionEquals(1, 2) });
+      Things.of(aThing(shop, 'Orders')).movedFrom({ stackName: 'Old' });
     });
 
     expect(errors).toEqual(['Shop: notMoved']);

@@ -87,7 +87,7 @@ def is_missing(old: Target) -> bool:
 
 def expect_two_things(target: Target, old: Target, result: Result) -> None:
     """Raises if the missing old thing has appeared with the new one. The cleanup would delete that."""
-    is_hidden = result.pending is not None and not look_up(target).existing
+    is_hidden = result.pending is not None and not _wait_for(target, PROPAGATION_SECONDS, _is_own).existing
     if is_hidden or _look_up_briefly(old).existing:
         raise RequestError(describe_two_names(target.name, old.name, target.changed))
 

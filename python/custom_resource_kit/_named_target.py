@@ -53,10 +53,6 @@ class Target:
         wanted = self.request._wanted
         return self.thing_id == self.name or wanted.is_shown_by(wanted.event.physical_id)
 
-    @property
-    def is_declared(self) -> bool:
-        return bool(self.request._wanted.event.declared)
-
     def bind_marks(self, mark: str | None = None) -> Request[Any]:
         """The request for the author's functions. lambda/runtime/define/named/marks.ts has the rules."""
         request = replace(self.request, physical_resource_id=self.thing_id, _is_named=True)
@@ -72,9 +68,9 @@ class Target:
         if not mark:
             return "none"
 
-        # The Update that removes a declaration still needs it.
+        # The Update that removes a declaration still needs it, but not for the thing of another name.
         owner, event = self.request.owner, self.request._wanted.event
-        either = event.declared + event.old_declared
+        either = event.declared if self.changed else event.declared + event.old_declared
         if any(self._is_bound(mark, holder, SHARED) for holder in (owner, *self._list_predecessors(either))):
             return "shared"
         if self._is_bound(mark, owner, ADOPTED):

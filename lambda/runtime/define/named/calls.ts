@@ -47,7 +47,7 @@ export async function findOnce(target: Target): Promise<Existing | undefined> {
   if (!hasMark) return found === false ? undefined : { found, kind: 'none', isOwn: isNamedById(target) };
 
   const mark = parseMark(found);
-  const kind = classifyMark(request, id, mark);
+  const kind = classifyMark(request, id, mark, listChangedNames(target).length > 0);
   return { found, mark, kind, isOwn: ['this ID', 'plain', 'shared'].includes(kind) };
 }
 

@@ -14,7 +14,7 @@ import {
   describeVanishedThing,
   describeWrongMark,
 } from './reasons';
-import { lookUp, lookUpBriefly, SHORT_WAIT_MS, waitFor } from './wait';
+import { lookUpBriefly, SHORT_WAIT_MS, waitFor } from './wait';
 import { sha256 } from '../../../../src/wire/hash';
 import { reportsConflict } from '../../../shared/conflict';
 import { PROPAGATION_MS, readStatus } from '../../../shared/denied';
@@ -46,7 +46,7 @@ export async function findMissingOld(target: Target): Promise<Target | undefined
 /** @throws if the missing old thing has appeared with the new one. Both are then one, which the cleanup would delete */
 export async function expectTwoThings(target: Target, old: Target, result: unknown): Promise<void> {
   // Until the new name shows, a lookup of the old one proves nothing, and no poll knows that it was missing.
-  const isHidden = isPending(result) && !(await lookUp(target)).existing;
+  const isHidden = isPending(result) && !(await waitFor(target, PROPAGATION_MS, isShownAsOwn)).existing;
   const mayBeOne = isHidden || (await lookUpBriefly(old)).existing;
   if (mayBeOne) throw new ThingKept(describeTwoNames(target.name, old.name, listChangedNames(target)));
 }

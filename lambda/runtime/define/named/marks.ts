@@ -27,12 +27,12 @@ export type Request = NamedRequest<Properties, string>;
 export type MarkKind = 'this ID' | 'plain' | 'shared' | 'another ID' | 'another owner' | 'none';
 
 /** @param request has the plain marks */
-export function classifyMark(request: Request, id: string, mark: string | undefined): MarkKind {
+export function classifyMark(request: Request, id: string, mark: string | undefined, isRename: boolean): MarkKind {
   if (!isNonEmptyString(mark)) return 'none';
 
-  // The Update that removes a declaration still needs it.
+  // The Update that removes a declaration still needs it, but not for the thing of another name.
   const { declared, oldDeclared } = getNamedMembers(request);
-  const either = [...declared, ...oldDeclared];
+  const either = isRename ? declared : [...declared, ...oldDeclared];
   const holders = [request.owner, ...listPredecessors(request, either)];
   if (holders.some((holder) => isBound(mark, holder, id + SHARED))) return 'shared';
   if (isBound(mark, request.owner, id + ADOPTED)) return either.includes(ADOPT) ? 'shared' : 'none';

@@ -58,10 +58,25 @@ def test_a_named_thing_has_the_same_marks(vector: dict[str, str]) -> None:
 
     assert bound == [vector["owner"], vector["shortOwner"]]
     assert [_wire.is_plain_mark(mark, NAMED["mark"]) for mark in plain + bound] == [True, True, False, False]
+    assert all(map(_wire.is_mark, plain + bound))
+
+
+def test_a_comment_is_no_mark() -> None:
+    assert not any(map(_wire.is_mark, NAMED["comments"]))
+
+
+@pytest.mark.parametrize("vector", NAMED["outputNames"], ids=lambda vector: vector["sent"])
+def test_output_names_have_the_same_declarations(vector: dict[str, Any]) -> None:
+    sent = {"OutputNames": vector["sent"]}
+
+    assert [*_wire.parse_output_names(sent)] == vector["outputs"]
+    assert [*_wire.parse_output_names(sent, are_declarations=True)] == vector["declared"]
 
 
 def test_the_constants_are_the_same() -> None:
-    assert {name: getattr(_wire, name) for name in VECTORS["constants"]} == VECTORS["constants"]
+    constants = VECTORS["constants"] | NAMED["constants"]
+
+    assert {name: getattr(_wire, name) for name in constants} == constants
 
 
 def test_numbers_are_written_as_javascript_does() -> None:

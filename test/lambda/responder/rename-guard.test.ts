@@ -46,7 +46,7 @@ test('a rejection names both resources and each way on, after it has read the st
 
   expect([Status, sleptMs]).toEqual(['FAILED', 15_000]);
   expect(Reason).toMatchInlineSnapshot(
-    `"ShopTheme may take over the thing of Theme. The end of the deployment would delete that thing. If you have renamed, moved or reordered constructs, keep their logical IDs with overrideLogicalId. Or deploy the old resource with RemovalPolicy.RETAIN first, and then the new one with it, with rollback on. If the things differ, deploy with -c cdk-custom-resource-kit:thingsDiffer=d7be42011bcc. Confirming a real rename deletes the thing, even in a rollback. To swap such resources without that, declare what names the thing (namedBy, or an AwsCall's identity), or neverShared if the service assigns its ID."`,
+    `"ShopTheme may take over the thing of Theme. The end of the deployment would delete that thing. If you have renamed, moved or reordered constructs, call Things.of(construct).keepLogicalIds. Or deploy the old resource with RemovalPolicy.RETAIN first, and then the new one with it, with rollback on. If the things differ, deploy with -c cdk-custom-resource-kit:thingsDiffer=d7be42011bcc. Confirming a real rename deletes the thing, even in a rollback. To swap such resources without that, declare what names the thing (namedBy, or an AwsCall's identity), or neverShared if the service assigns its ID."`,
   );
 });
 

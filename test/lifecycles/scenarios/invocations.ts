@@ -47,6 +47,15 @@ export function withResponder(invoke: Invoke): Process {
   };
 }
 
+/** Lets an `InProcessStack`, which is always `Demo` in one account, stand for another stack. */
+export function asStack(name: string, process: Process, account?: string): Process {
+  return async (request) => {
+    const { StackId } = request;
+    const renamed = StackId.replace('/Demo/', `/${name}/`).replace(/\d{12}/, (own) => account ?? own);
+    return JSON.stringify({ ...JSON.parse(await process({ ...request, StackId: renamed })), StackId });
+  };
+}
+
 /** The second poll is the one that reports the outputs. */
 function isKilled(event: Parameters<Invoke>[0]): boolean {
   if (event.RequestType !== 'Poll' || event.Poll.Attempt !== 2) return false;

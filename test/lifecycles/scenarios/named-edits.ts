@@ -1,5 +1,5 @@
 /** The rows of table.ts in which a named handler takes over a thing or is edited, and what happens without one. */
-import { alsoCold, ANN, BOB, BOB_STAYS, IN_POOLS, NAMED, QUIET, withShape } from './named';
+import { ADOPTS, alsoCold, ANN, BOB, BOB_STAYS, IN_POOLS, NAMED, QUIET, withShape } from './named';
 import type { Deployment, Ending, Scenario, Shape, Step } from './scenario';
 
 /** What follows a move, a switch or an edit of `replaceOn`, after which the physical ID may not be the name. */
@@ -181,10 +181,10 @@ const SWITCHES = (['default', 'name'] as const).flatMap((id) =>
         users: ['#2 a/ann 2'],
       },
       {
-        name: `after ${name}, a return to a retained name needs the mark that the reason shows`,
+        name: `after ${name}, a return to a retained name needs adopt`,
         shape,
         retain: true,
-        steps: [...retained, { size: '2' }, { markedAsAdvised: 'bob' }, { size: '2' }],
+        steps: [...retained, { size: '2' }, { ...ADOPTS, size: '2' }],
         statuses: ['ok', 'ok', 'ok', 'rolled back', 'ok'],
         users: ['#1 a/bob 2', ANN],
         ref: 'bob',

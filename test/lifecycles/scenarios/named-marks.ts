@@ -173,7 +173,7 @@ const UNMARKED: readonly Scenario[] = [
     steps: [{}, { logicalId: 'Renamed' }, { size: '2' }],
     statuses: ['ok', 'rolled back', 'ok'],
     users: ['#1 a/bob 2'],
-    reports: /keep its logical ID/,
+    reports: /keepLogicalIds/,
   },
   {
     name: 'a retained thing is not adopted',
@@ -231,7 +231,8 @@ const UNMARKED: readonly Scenario[] = [
     foldsNames: true,
     steps: [{}, { name: 'Bob', size: '2' }],
     ...BOB_STAYS,
-    reports: /The service may take the old and the new name for one, .* If so, restore name\. Otherwise/,
+    reports:
+      /The service may take the old and the new name for one, .* If so, restore name, or add .*adopt\(\)\. Otherwise/,
   },
   ...[false, true].map(
     (polls): Scenario => ({

@@ -1,5 +1,5 @@
 /** The rows of table.ts for named handlers. lambda/runtime/define/named/normalize-named.ts has the rules that they follow. */
-import type { Ending, Scenario, Shape, Step } from './scenario';
+import type { Deployment, Ending, Scenario, Shape, Step } from './scenario';
 
 export const NAMED = { form: 'named' } as const;
 export const IN_POOLS: Partial<Shape> = { replaceOn: ['pool', 'name'] };
@@ -8,6 +8,9 @@ export const BOB = '#1 a/bob 1';
 export const ANN = '#2 a/ann 1';
 export const BOB_STAYS: Ending = { statuses: ['ok', 'rolled back'], users: [BOB] };
 export const QUIET = { statuses: ['ok', 'ok'], reports: null } as const;
+
+/** What `Things.of(resource).adopt()` declares. */
+export const ADOPTS: Deployment = { declares: '#adopt', retain: true };
 
 export const RESPELLINGS = ['Bob', 'bob.'];
 
@@ -196,9 +199,9 @@ const FOLDED = RESPELLINGS.flatMap((name): Scenario[] => [
     reports: /"bob" was not deleted, because it has this resource's mark for another name/,
   },
   {
-    name: `a Create adopts a retained thing as ${name} only after it gets the mark that the reason shows`,
+    name: `a Create adopts a retained thing as ${name} only with adopt`,
     foldsNames: true,
-    steps: [...ADDED_BACK, { name }, { markedAsAdvised: 'bob' }, { name, size: '2' }],
+    steps: [...ADDED_BACK, { name }, { ...ADOPTS, name, size: '2' }],
     statuses: ['ok', 'ok', 'rolled back', 'ok'],
     users: ['#1 a/bob 2'],
     ref: name,
@@ -215,30 +218,31 @@ const THEIRS: readonly Scenario[] = [
       reports: RegExp(`"bob" already exists, and ${has}\\. Nothing was changed`),
     },
     {
-      name: `a Create adopts ${whose} once it has the mark that the reason shows`,
-      steps: [{ taken: 'bob', isUnmarked }, {}, { markedAsAdvised: 'bob' }, { retain: true, size: '2' }],
+      name: `a Create takes ${whose} with the adopt that the reason advises`,
+      steps: [{ taken: 'bob', isUnmarked }, {}, { ...ADOPTS, size: '2' }],
       statuses: ['rolled back', 'ok'],
       users: ['#1 a/bob 2'],
       ref: 'bob',
+      reports: /Choose another name\. If nothing else manages the thing, add Things\.of\(resource\)\.adopt\(\)/,
     },
     {
-      name: `the advised RETAIN keeps ${whose} if the Create that adopts it is rolled back`,
-      steps: [{ taken: 'bob', isUnmarked }, {}, { markedAsAdvised: 'bob' }, { retain: true, siblingFails: true }],
-      statuses: ['rolled back', 'rolled back'],
+      name: `${whose} stays if the Create that adopts it is rolled back`,
+      steps: [
+        { taken: 'bob', isUnmarked },
+        { ...ADOPTS, siblingFails: true },
+      ],
+      statuses: ['rolled back'],
       users: [BOB],
-      reports: /Then deploy this resource with RemovalPolicy.RETAIN/,
     },
     {
-      name: `the advised RETAIN keeps ${whose} if the rename that adopts it is rolled back`,
+      name: `${whose} stays if the rename that adopts it is rolled back`,
       steps: [
         {},
         { taken: 'ann', isUnmarked },
-        { name: 'ann' },
-        { markedAsAdvised: 'ann' },
-        { name: 'ann', retain: true, siblingFails: true },
-        { name: 'ann', retain: true, size: '2' },
+        { ...ADOPTS, name: 'ann', siblingFails: true },
+        { ...ADOPTS, name: 'ann', size: '2' },
       ],
-      statuses: ['ok', 'rolled back', 'rolled back', 'ok'],
+      statuses: ['ok', 'rolled back', 'ok'],
       users: [BOB, '#2 a/ann 2'],
       ref: 'ann',
     },
@@ -263,7 +267,7 @@ const THEIRS: readonly Scenario[] = [
     steps: [{}, { logicalId: 'Renamed', size: '2' }, { size: '3' }],
     statuses: ['ok', 'rolled back', 'ok'],
     users: ['#1 a/bob 3'],
-    reports: /has another owner's mark.* keep its logical ID/,
+    reports: /has another owner's mark, that of User in the stack Demo\. .*keepLogicalIds/,
   },
 ];
 

@@ -188,15 +188,13 @@ def test_a_topic_that_has_lost_its_mark_is_updated_once_it_has_the_one_in_the_re
     assert broker.find("orders") is None
 
 
-def test_an_existing_topic_is_adopted_once_it_has_the_mark_in_the_reason() -> None:
+def test_an_existing_topic_is_adopted_with_the_adopt_that_the_reason_advises() -> None:
     broker, resource = import_module("broker"), LocalResource(import_module("topic").handler)
     broker.create("orders", description="")
-    with pytest.raises(DeploymentFailed) as failure:
+    with pytest.raises(DeploymentFailed, match=r"add Things\.of\(resource\)\.adopt\(\)"):
         resource.create(name="orders")
 
-    (mark,) = re.findall(r"set its mark to (\w+)", str(failure.value))
-    broker.configure("orders", description=mark)
-    resource.create(name="orders", retention_days=1)
+    resource.create(name="orders", retention_days=1, OutputNames="#adopt")
 
     assert broker.find("orders")["retention_days"] == 1
 

@@ -2,13 +2,14 @@
 
 import math
 import re
+import threading
 import time
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 import pytest
-from custom_resource_kit import Found, NamedHandler, Request, Result
+from custom_resource_kit import Found, NamedHandler, Request, Result, _named_confirm
 from custom_resource_kit._named_confirm import CONFLICT_WORDS
 from custom_resource_kit.testing import DeploymentFailed, LocalResource
 
@@ -320,3 +321,44 @@ def test_the_words_of_a_conflict_are_those_of_the_runtime() -> None:
     lines = re.findall(r"^  '(.+)',$", source, re.MULTILINE)
 
     assert "|".join(lines).replace("\\\\", "\\") == CONFLICT_WORDS
+
+
+def test_a_replacement_without_marks_abandons_a_hanging_lookup_of_the_old_name(
+    service: Service, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert _named_confirm._BRIEF_LOOKUP_SECONDS == 3
+    monkeypatch.setattr(_named_confirm, "_BRIEF_LOOKUP_SECONDS", 0.01)
+    is_gone, test_ended = threading.Event(), threading.Event()
+
+    def find(request: Request[Any]) -> Found | None:
+        if is_gone.is_set() and (request.request_type, request.properties["name"]) == ("Update", "a"):
+            test_ended.wait()
+        return Service.find(service, request)
+
+    monkeypatch.setattr(service, "find", find)
+    resource = service.declare(has_mark=False)
+    resource.create(name="a")
+    is_gone.set()
+
+    try:
+        resource.update(name="b")
+    finally:
+        test_ended.set()
+
+    assert service.list_names() == ["b"]
+
+
+def test_a_replacement_of_a_missing_thing_without_marks_waits_for_a_pending_new_one_to_show(service: Service) -> None:
+    handler = NamedHandler(replace_on=["name"], has_mark=False)
+    handler.find(service.find)
+    handler.apply(lambda request, found: service.apply(request, found) or Result(pending="starting"))
+    handler.poll(lambda _request: None)
+    handler.delete(service.delete)
+    resource = LocalResource(handler, timeout=300)
+    resource.create(name="a")
+    service.things.clear()
+    service.thing_delay = 20
+
+    resource.update(name="b")
+
+    assert service.list_names() == ["b"]

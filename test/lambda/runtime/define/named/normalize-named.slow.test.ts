@@ -3,11 +3,15 @@ import { aService, hang, listWarnings, readSuggestedMark, type Methods, type Thi
 import { defineHandler, defineNamedHandler, type LambdaHandler, type Properties } from '../../../../../lambda/runtime';
 import { LocalResource, succeeded } from '../../../../../local';
 import { NOTHING_CREATED, UNKNOWN } from '../../../../../src/wire';
+import { ADOPT, MOVED_FROM } from '../../../../../src/wire/declarations';
+
+/** What `Things.of(resource).adopt()` sends. */
+const ADOPTS = { OutputNames: ADOPT };
 
 describe('a name that is taken', () => {
   test.each([
     [undefined, '"a" already exists, and has no ownership mark. Nothing was changed. Choose another name.'],
-    ['theirs', "has another owner's mark. Nothing was changed. Choose another name. If you have renamed the construct"],
+    ['theirs', "has another owner's mark. Nothing was changed. Choose another name. If nothing else manages the"],
   ])('fails a Create and a replacement, and its thing with the mark %p stays as it is', async (mark, reason) => {
     const { things, declare } = aService();
     things.set('a', { mark });
@@ -24,32 +28,19 @@ describe('a name that is taken', () => {
     expect(things.get('a')).toEqual({ mark });
   });
 
-  test("by another stack is moved with the mark in the reason, and that stack's Delete spares it", async () => {
-    const { things, declare } = aService();
-    const old = declare({}, { stackName: 'Old' });
+  test("by another stack is moved with movedFrom, and that stack's Delete spares it", async () => {
+    const { things, methods, declare } = aService();
+    const apply: Methods['apply'] = async (request, found) =>
+      methods.apply(request, found && Object.assign(found, { mark: request.shortOwner }));
+    const old = declare({ apply }, { stackName: 'Old' });
     await old.create({ name: 'a', size: 1 });
 
-    const { reason } = await declare().create({ name: 'a' });
-    const thing = { mark: readSuggestedMark(reason) };
-    things.set('a', thing);
-    succeeded(await declare({}, { retain: true }).create({ name: 'a', size: 2 }));
+    const { reason } = await declare({ apply }).create({ name: 'a' });
+    succeeded(await declare({ apply }).create({ name: 'a', size: 2, OutputNames: `${MOVED_FROM}Old/Resource` }));
     succeeded(await old.delete());
 
-    expect(reason).toContain('To move it here, deploy its old resource with RemovalPolicy.RETAIN, and set its mark');
-    expect(things.get('a')).toBe(thing);
-    expect(thing).toMatchObject({ size: 2 });
-  });
-
-  test('shows the mark even if the name is long and masked', async () => {
-    const name = 'ä'.repeat(450);
-    const { things, methods, declare } = aService();
-    things.set(name, { mark: 'theirs' });
-    const find: Methods['find'] = (request) => methods.find({ ...request, properties: request.mask({ name }) });
-
-    const reasons = [await declare().create({ name }), await declare({ find }).create({ name })];
-
-    const mark = expect.stringMatching(/^[0-9a-f]{32}$/);
-    expect(reasons.map(({ reason }) => readSuggestedMark(reason))).toEqual([mark, mark]);
+    expect(reason).toContain('Only to move that resource here, call movedFrom.');
+    expect(things.get('a')).toMatchObject({ size: 2 });
   });
 
   test('by the current thing fails a rename, and names the property', async () => {
@@ -62,18 +53,6 @@ describe('a name that is taken', () => {
     expect(reason).toContain('Restore name, or choose a name that is free.');
     expect(listNames()).toEqual(['shop']);
   });
-
-  test('by a thing that was retained under another spelling is adopted with the mark in the reason', async () => {
-    const { things, declare, retain } = aService();
-    await retain('Shop');
-
-    const { reason } = await declare().create({ name: 'shop' });
-    const thing = { mark: readSuggestedMark(reason) };
-    things.set('shop', thing);
-
-    expect(await declare().create({ name: 'shop', size: 2 })).toMatchObject({ status: 'SUCCESS' });
-    expect(thing).toMatchObject({ size: 2 });
-  });
 });
 
 describe('a restored copy, which has the mark of the original', () => {
@@ -82,7 +61,8 @@ describe('a restored copy, which has the mark of the original', () => {
     const toKey = ({ table, name }: Properties): string => `${table}/${name}`;
     const methods: Methods = {
       find: ({ properties }) => things.get(toKey(properties)),
-      apply: ({ properties, owner }, found) => void things.set(toKey(properties), found ?? { mark: owner }),
+      apply: ({ properties, owner }, found) =>
+        void things.set(toKey(properties), Object.assign(found ?? {}, { mark: owner })),
       delete: ({ properties }) => things.delete(toKey(properties)),
     };
     let replaceOn = ['table', 'name'];
@@ -97,24 +77,15 @@ describe('a restored copy, which has the mark of the original', () => {
     return { things, copy, resource, list: (...names: string[]) => void (replaceOn = names) };
   }
 
-  test('replaces the original once it has the mark in the reason', async () => {
-    const { things, copy, resource } = await aRestoredResource();
-
-    copy.mark = readSuggestedMark((await resource.update({ table: 'new', name: 'a' })).reason);
-    await resource.update({ table: 'new', name: 'a' });
-
-    expect([...things]).toEqual([['new/a', copy]]);
-  });
-
-  test('is adopted beside the original with the RETAIN that the reason advises', async () => {
+  test('is adopted beside the original with the adopt that the reason advises', async () => {
     const { things, copy, resource } = await aRestoredResource(true);
 
     const { reason } = await resource.update({ table: 'new', name: 'a' });
-    copy.mark = readSuggestedMark(reason);
-    succeeded(await resource.update({ table: 'new', name: 'a' }));
+    succeeded(await resource.update({ table: 'new', name: 'a', ...ADOPTS }));
 
-    expect(reason).toContain('Then deploy this resource with RemovalPolicy.RETAIN');
+    expect(reason).toContain('To use the thing under the new name, add Things.of(resource).adopt().');
     expect([...things.keys()]).toEqual(['old/a', 'new/a']);
+    expect(things.get('new/a')).toBe(copy);
   });
 
   test('takes its place while the table is not in replaceOn, and can be updated and deleted afterwards', async () => {
@@ -153,6 +124,22 @@ describe('a lost mark', () => {
     const retried = await resource.update({ name: 'a', size: 2 });
     expect([failed.rollback?.outputs, retried.outputs]).toEqual([{}, { size: '2' }]);
     expect(things.get('a')).toEqual({ mark: original, size: 2 });
+  });
+
+  test('is in the reason even if the name is long and masked', async () => {
+    const name = 'ä'.repeat(450);
+    const { things, methods, declare } = aService();
+    const masking: Methods['find'] = (request) => methods.find({ ...request, properties: request.mask({ name }) });
+
+    for (const find of [methods.find, masking]) {
+      things.clear();
+      const resource = declare({ find });
+      await resource.create({ name });
+      things.set(name, { mark: 'edited' });
+
+      const { reason } = await resource.update({ name, size: 2 });
+      expect(readSuggestedMark(reason)).toMatch(/^[0-9a-f]{32}$/);
+    }
   });
 
   test('skips the Delete, with a warning', async () => {
@@ -296,15 +283,5 @@ describe('after a switch from defineHandler', () => {
 
     expect(reason).toContain(`"shop" may be this resource's current thing.`);
     expect(listNames()).toEqual(['shop']);
-  });
-
-  test('the stack goes back to a retained thing once that has the mark in the reason', async () => {
-    const { things, listNames, resource } = await aSwitchedResource('a', 'b');
-
-    const { reason } = await resource.update({ name: 'a' });
-    things.set('a', { mark: readSuggestedMark(reason) });
-
-    expect(await resource.update({ name: 'a' })).toMatchObject({ status: 'SUCCESS', physicalResourceId: 'a' });
-    expect(listNames()).toEqual(['a']);
   });
 });

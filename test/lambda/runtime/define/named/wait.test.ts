@@ -1,5 +1,5 @@
 /** How a named handler deals with a service that is slow to show a change. The clock is simulated. */
-import { aService, type Methods } from './support';
+import { aService, hang, type Methods } from './support';
 import { defineNamedHandler, type Properties } from '../../../../../lambda/runtime';
 import type { DefinedHandler } from '../../../../../lambda/runtime/define/define-handler';
 import { LocalResource } from '../../../../../local';
@@ -7,6 +7,8 @@ import { aContext, aCreate, aDelete, anUpdate } from '../../../../support/reques
 import { aRuntime } from '../../../../support/runtime';
 
 const ResponseURL = 'https://responses.invalid/key';
+
+const NO_MARK: object = { hasMark: false };
 
 let waitedMs = 0;
 beforeEach(() => {
@@ -321,6 +323,48 @@ describe('an Update in place', () => {
     const { status, calls } = await overwrite(() => 'payments', { name: 'b', size: 'old' });
 
     expect([status, calls.map(({ size }) => size)]).toEqual(['SUCCESS', ['new']]);
+  });
+});
+
+describe('a replacement without marks', () => {
+  afterEach(() => jest.useRealTimers());
+
+  test('abandons the lookup of the old name after 3 seconds, and aborts its signal', async () => {
+    jest.useFakeTimers({ doNotFake: ['Date', 'nextTick', 'setImmediate'] });
+    const names = new Set<unknown>();
+    let onHang: (signal: AbortSignal) => void;
+    const hanging = new Promise<AbortSignal>((resolve) => void (onHang = resolve));
+    const find: Methods['find'] = async ({ properties: { name }, signal }) => {
+      if (name !== 'a') return names.has(name) ? { mark: undefined } : undefined;
+      onHang(signal);
+      return hang();
+    };
+    const resource = aSlowResource(
+      {},
+      { ...NO_MARK, find, apply: ({ properties }) => void names.add(properties.name) },
+    );
+
+    const renamed = resource.update({ name: 'b' });
+    const signal = await hanging;
+    await jest.advanceTimersByTimeAsync(2_999);
+    expect([signal.aborted, names.size]).toEqual([false, 0]);
+    await jest.advanceTimersByTimeAsync(1);
+
+    expect([signal.aborted, (await renamed).status]).toEqual([true, 'SUCCESS']);
+  });
+
+  test('of a missing thing waits for a pending new one to show', async () => {
+    const { methods } = aSlowResource({ thingMs: 20_000 });
+    const apply: Methods['apply'] = async (request, found) => {
+      await methods.apply(request, found);
+      return { pending: 'starting' };
+    };
+    const resource = aSlowResource({}, { ...NO_MARK, ...methods, apply, poll: () => undefined });
+
+    const { status } = await resource.update({ name: 'b' });
+
+    // A pending request has no response yet.
+    expect([status, waitedMs >= 20_000]).toEqual([undefined, true]);
   });
 });
 

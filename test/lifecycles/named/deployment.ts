@@ -55,7 +55,7 @@ export class Deployment {
   readonly #besideFails = new Signal<boolean>();
 
   constructor(
-    private readonly story: Story,
+    private readonly story: Pick<Story, 'isCold' | 'variants'>,
     private readonly step: Step,
     private readonly service: Service,
     private readonly trace: string[],

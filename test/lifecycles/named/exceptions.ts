@@ -63,6 +63,9 @@ export const CEILINGS_WITHOUT_MARK = {
   // docs/internals/rollback-requests.md: a reverse Update with the new ID finds the original's name taken.
   'stuck-reverse-update': 19,
 
+  // The resource's thing was deleted by hand, and a new spelling creates it again. The cleanup would delete it.
+  'rejected-missing-old': 6,
+
   // These are more frequent. A failure deletes nothing, and nothing is adopted.
   'orphan-reported': 165,
   'rejected-unmarked': 215,
@@ -89,6 +92,23 @@ export const CEILINGS_WITHOUT_ROLLBACK = {
   'lost-delete-unknown': 0.5,
   // The user has skipped the resource in `cdk rollback`, so the stack keeps the replacement, and deletes the original.
   'lost-skipped': 0.1,
+};
+
+/** For moves/. None of these lets a deployment delete a live thing. */
+export const CEILINGS_OF_MOVES = {
+  // Accepted: a stuck stack, after a fault in its rollback…
+  'stuck-during-fault': 165,
+  // …or because the thing under the resource's name does not have its mark…
+  'stuck-without-mark': 38,
+  // …or, without a mark, in a reverse Update as above.
+  'stuck-reverse-update': 6,
+  // Accepted: the removal of `adopt` fails for a stranger's thing. Its rollback adds `adopt`, and so takes that thing.
+  'adopted-in-rollback': 1.5,
+
+  // Not played: as above.
+  'reverse-return': 8,
+  // Not played: `adopt` for a thing that the other resource uses, if no mark shows that. It declares the thing unused.
+  'adopts-live-thing': 76,
 };
 
 export type Exception = keyof typeof CEILINGS_WITHOUT_MARK | keyof typeof CEILINGS_WITHOUT_ROLLBACK;

@@ -32,12 +32,13 @@ type Request = Pick<ResourceRequest, 'requestType' | 'owner' | 'shortOwner' | 'o
   readonly properties: Partial<Properties>;
 };
 
-function createMethods({ hasMark, overwrites, hasShortMark, marksLater, polls }: Design, api: Api) {
+function createMethods({ hasMark, overwrites, hasShortMark, marksLater, polls, marksInPoll }: Design, api: Api) {
   const call = async (action: Call['action'], { properties: { zone, name } }: Request, value?: string) =>
     api({ action, zone: String(zone), name: String(name), value });
   const markName = hasShortMark ? 'shortOwner' : 'owner';
   const chooseMark = (request: Request): string => (hasMark ? request[markName] : '');
   const started = polls ? { pending: 'working' } : undefined;
+  const marksLast = hasMark && polls && marksInPoll;
 
   return {
     find: async (request: Request) => {
@@ -47,12 +48,16 @@ function createMethods({ hasMark, overwrites, hasShortMark, marksLater, polls }:
     create: async (request: Request) =>
       call(overwrites ? 'put' : 'create', request, marksLater ? '' : chooseMark(request)),
     configure: async (request: Request) => {
-      if (hasMark) await call('mark', request, chooseMark(request));
+      if (hasMark && !marksLast) await call('mark', request, chooseMark(request));
       await call('resize', request, String(request.properties.size));
       return started;
     },
     remove: async (request: Request) => call('delete', request).then(() => started),
-    poll: async (request: Request) => ((await call('poll', request, request.requestType)) ? undefined : started),
+    poll: async (request: Request) => {
+      if (!(await call('poll', request, request.requestType))) return started;
+      if (marksLast && request.requestType !== 'Delete') await call('mark', request, chooseMark(request));
+      return undefined;
+    },
   };
 }
 

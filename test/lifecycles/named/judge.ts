@@ -192,6 +192,8 @@ function findNeedlessFailure(played: Played, exceptions: Exceptions<Exception>):
   if (exceptions.applyIf('rejected-after-edit', hasOtherId)) return undefined;
 
   const [thing, mark] = [...before].find(([one]) => service.isSamePlace(one, step)) ?? [];
+  if (exceptions.applyIf('rejected-missing-old', !thing && isRename(played) && isNameReused(played, step))) return;
+
   const isAccepted = thing
     ? exceptions.applyIf('rejected-taken', thing.creator !== US) ||
       exceptions.applyIf('rejected-unmarked', mark === '') ||

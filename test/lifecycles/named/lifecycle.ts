@@ -5,20 +5,14 @@ import type { Exception } from './exceptions';
 import type { Language } from './handlers';
 import { judge, type Held, type Played } from './judge';
 import { meddle } from './meddling';
+import { recover, SUCCEEDED, USER_PAUSE_MS } from './recovery';
 import { Service, type Place, type Thing } from './service';
 import type { Design, Step, Story } from './story';
 import { aResource, InProcessStack, RETAIN, type Code } from '../../docs/readme/in-process-stack';
 import { Exceptions } from '../../support/tally';
 import { SERVICE_TIMEOUT_SECONDS } from '../scenarios/invocations';
 
-const PLAIN_STEP: Step = { name: 'bob', zone: 'east', size: '1', faults: [], resumes: 'after the rollback' };
-
-/** Before the user's next command, unless a step is quick. */
-const USER_PAUSE_MS = 60_000;
-
-const SUCCEEDED = ['CREATE_COMPLETE', 'UPDATE_COMPLETE', 'DELETE_COMPLETE'];
-const STUCK = ['UPDATE_ROLLBACK_FAILED', 'ROLLBACK_FAILED', 'DELETE_FAILED'];
-const PAUSED = ['CREATE_FAILED', 'UPDATE_FAILED'];
+export const PLAIN_STEP: Step = { name: 'bob', zone: 'east', size: '1', faults: [], resumes: 'after the rollback' };
 
 export class Lifecycle {
   readonly exceptions = new Exceptions<Exception>();
@@ -127,7 +121,7 @@ export class Lifecycle {
     await deployment.resume();
     deployment.endFaults();
 
-    const recovery = await this.#recover(status, step);
+    const recovery = await recover(cloud, status, step, this.trace);
     const hasSucceeded = SUCCEEDED.includes(status) || (status === 'DELETE_FAILED' && !recovery.isStillStuck);
     if (hasSucceeded) clock.wait(USER_PAUSE_MS);
     this.#settle(step, design, hasSucceeded);
@@ -155,27 +149,6 @@ export class Lifecycle {
     const code = JSON.stringify(design) === this.#lastDesign ? undefined : this.#buildCode(design);
     this.#lastDesign = JSON.stringify(design);
     return this.#stack.deploy(resources, { code, siblingFails, noRollback: !this.story.rollsBack });
-  }
-
-  /** Does what the manual advises for a stuck stack: try again, and then skip the resource. */
-  async #recover(first: string, { isRolledBackLater }: Step) {
-    const { cloud } = this.#stack;
-    let status = PAUSED.includes(first) && isRolledBackLater ? (await cloud.rollback()).status : first;
-    this.trace.push(`  => ${status}`);
-
-    const wasStuck = STUCK.includes(status);
-    if (wasStuck) {
-      clock.wait(USER_PAUSE_MS);
-      status = (await (status === 'UPDATE_ROLLBACK_FAILED' ? cloud.continueUpdateRollback() : cloud.destroy())).status;
-      this.trace.push(`  => again: ${status}`);
-    }
-
-    const wasSkipped = status === 'UPDATE_ROLLBACK_FAILED';
-    if (wasSkipped) {
-      status = (await cloud.continueUpdateRollback(['User'])).status;
-      this.trace.push(`  => skipped: ${status}`);
-    }
-    return { wasStuck, wasSkipped, isStillStuck: STUCK.includes(status) };
   }
 
   #settle({ zone, name, removes }: Step, design: Design, hasSucceeded: boolean): void {

@@ -1,14 +1,16 @@
 /** Declares the tests that play random stories against one language. */
 import * as fc from 'fast-check';
 import { clock } from './clock';
-import { CEILINGS, CEILINGS_WITHOUT_MARK, CEILINGS_WITHOUT_ROLLBACK } from './exceptions';
+import { CEILINGS, CEILINGS_OF_MOVES, CEILINGS_WITHOUT_MARK, CEILINGS_WITHOUT_ROLLBACK } from './exceptions';
 import type { Language } from './handlers';
 import { Lifecycle } from './lifecycle';
+import { Moves } from './moves/lifecycle';
+import { aMoveStory } from './moves/story';
 import { aStory } from './story';
 import { SEED } from '../../support/fuzz';
-import { Tally } from '../../support/tally';
+import { checkReach, Tally } from '../../support/tally';
 
-/** The number of lifecycles with rollback. Half as many more have no mark, and a quarter no rollback. */
+/** The number of lifecycles with rollback. Half as many more have no mark, a quarter no rollback, and half as many moves. */
 const NAMED_LIFECYCLES = Number(process.env.NAMED_LIFECYCLES ?? 100);
 /** Enough for 10,000 lifecycles on a slow machine. */
 const TIMEOUT_MILLISECONDS = 1_800_000;
@@ -61,6 +63,27 @@ export function testStories(name: string, language: Language): void {
         Math.ceil(NAMED_LIFECYCLES / 4),
         new Tally('more without rollback', CEILINGS_WITHOUT_ROLLBACK),
       ),
+    TIMEOUT_MILLISECONDS,
+  );
+
+  test(
+    `${name}: moves and adoptions lose no live thing, and a forgotten line takes no other`,
+    async () => {
+      const tally = new Tally('more with moves', CEILINGS_OF_MOVES);
+      const taken = new Set<string>();
+      const property = fc.asyncProperty(aMoveStory, async (story) => {
+        const moves = new Moves(story, language);
+        const problem = await moves.play();
+        if (problem !== undefined) throw new Error([problem, ...moves.trace].join('\n'));
+        tally.add(moves.exceptions);
+        moves.taken.forEach((how) => taken.add(how));
+      });
+
+      await fc.assert(property, { numRuns: Math.ceil(NAMED_LIFECYCLES / 2), seed: SEED, unbiased: true });
+      tally.check();
+      // A runtime that fails every move would lose nothing either.
+      checkReach(new Set(['moves here', 'moves within', 'adopts'].filter((how) => !taken.has(how))));
+    },
     TIMEOUT_MILLISECONDS,
   );
 }

@@ -15,6 +15,8 @@ export interface Design {
   /** Whether it creates a thing without a mark, and marks it in a second call. */
   readonly marksLater: boolean;
   readonly polls: boolean;
+  /** Whether `poll` stores the mark instead of `apply`, if it polls. */
+  readonly marksInPoll?: boolean;
   readonly deletesUnknown: boolean;
 }
 
@@ -108,7 +110,7 @@ function rarely<T>(value: fc.Arbitrary<T>, oneIn: number): fc.Arbitrary<T | unde
   return fc.oneof({ arbitrary: fc.constant(undefined), weight: oneIn - 1 }, { arbitrary: value, weight: 1 });
 }
 
-const yesOneIn = (oneIn: number) => rarely(fc.constant(true), oneIn);
+export const yesOneIn = (oneIn: number) => rarely(fc.constant(true), oneIn);
 const trueOneIn = (oneIn: number) => yesOneIn(oneIn).map(Boolean);
 
 const aName = fc.constantFrom('bob', 'bob', 'bob', 'ann', 'ann', 'Bob', 'bob.', 'Ann');
@@ -119,7 +121,7 @@ const aFault = fc.record({
 });
 
 /** Without rollback, it takes several failures in a row to lose a thing, so they are more frequent. */
-const aStep = (rollsBack: boolean): fc.Arbitrary<Step> =>
+export const aStep = (rollsBack: boolean): fc.Arbitrary<Step> =>
   fc.record({
     meddling: rarely(
       fc.record({ kind: fc.constantFrom(...MEDDLINGS), name: aName, rival: fc.constantFrom(...RIVALS) }),
@@ -139,7 +141,7 @@ const aStep = (rollsBack: boolean): fc.Arbitrary<Step> =>
     isRolledBackLater: yesOneIn(4),
   });
 
-const aDesign = (hasMark: boolean): fc.Arbitrary<Design> =>
+export const aDesign = (hasMark: boolean): fc.Arbitrary<Design> =>
   fc.record({
     handWrittenId: rarely(fc.constantFrom('name', 'default'), 3),
     replaceOn: fc.constantFrom(['name'], ['name'], ['zone', 'name']),

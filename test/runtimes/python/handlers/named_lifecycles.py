@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from types import SimpleNamespace
 from typing import Any
 
-from custom_resource_kit import Found, Handler, NamedHandler, ReadResult, Request, Result
+from custom_resource_kit import Found, Handler, NamedHandler, ReadResult, Request, Result, _named_confirm
 
 CONTEXT = SimpleNamespace(get_remaining_time_in_millis=lambda: 60_000)
 
@@ -48,6 +48,9 @@ class Methods:
             return ""
         return request.short_owner if self.design.get("hasShortMark") else request.owner
 
+    def marks_last(self) -> bool:
+        return all(self.design.get(name) for name in ("hasMark", "polls", "marksInPoll"))
+
     def report_start(self) -> Result:
         return Result(pending="working" if self.design.get("polls") else None)
 
@@ -62,7 +65,7 @@ class Methods:
         return self.configure(request)
 
     def configure(self, request: Request[Any]) -> Result:
-        if self.design["hasMark"]:
+        if self.design["hasMark"] and not self.marks_last():
             self.call("mark", request, self.choose_mark(request))
         self.call("resize", request, request.properties["size"])
         return self.report_start()
@@ -72,7 +75,11 @@ class Methods:
         return self.report_start()
 
     def poll(self, request: Request[Any]) -> Result:
-        return Result() if self.call("poll", request, request.request_type) else self.report_start()
+        if not self.call("poll", request, request.request_type):
+            return self.report_start()
+        if self.marks_last() and request.request_type != "Delete":
+            self.call("mark", request, self.choose_mark(request))
+        return Result()
 
 
 def build_named(design: dict[str, Any]) -> NamedHandler[Any]:
@@ -140,5 +147,7 @@ def collect(record: logging.LogRecord) -> bool:
 
 
 vars(time).update(time=lambda: clock.now_ms / 1000, sleep=clock.sleep)
+# A lookup that was abandoned in real time would take the reply to another call.
+vars(_named_confirm).update(_BRIEF_LOOKUP_SECONDS=None)
 logging.getLogger("custom_resource_kit").addFilter(collect)
 serve()

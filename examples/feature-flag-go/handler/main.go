@@ -3,6 +3,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"path"
 
@@ -12,10 +13,12 @@ import (
 type request struct {
 	RequestType, StackID, LogicalResourceID, PhysicalResourceID string
 
-	ResourceProperties struct {
-		Name    string
-		Enabled bool `json:",string"` // Booleans and numbers arrive as strings.
-	}
+	ResourceProperties json.RawMessage // A Delete must succeed for invalid properties, too.
+}
+
+type properties struct {
+	Name    string
+	Enabled bool `json:",string"` // Booleans and numbers arrive as strings.
 }
 
 type result struct {
@@ -25,18 +28,22 @@ type result struct {
 
 func handle(ctx context.Context, event request) (result, error) {
 	// Without the stack's UUID, which changes when you retry a failed first deployment.
-	owner := path.Dir(event.StackID) + "/" + event.LogicalResourceID
+	owner := path.Dir(event.StackID) + "/" + event.LogicalResourceID + "/"
 
 	if event.RequestType == "Delete" {
 		found, err := findFlag(ctx, event.PhysicalResourceID)
-		if err != nil || found == nil || found.Owner != owner {
+		if err != nil || found == nil || found.Owner != owner+event.PhysicalResourceID {
 			return result{}, err // A flag that is gone, or has another owner, is no error.
 		}
 		return result{}, deleteFlag(ctx, event.PhysicalResourceID)
 	}
 
 	// Create and Update are the same, because a request can be repeated, and a flag can be deleted by hand.
-	wanted := event.ResourceProperties
+	var wanted properties
+	if err := json.Unmarshal(event.ResourceProperties, &wanted); err != nil {
+		return result{}, err
+	}
+	owner += wanted.Name // The service may take two spellings for one name.
 	found, err := findFlag(ctx, wanted.Name)
 	if err != nil {
 		return result{}, err

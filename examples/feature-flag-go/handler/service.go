@@ -19,6 +19,9 @@ type flag struct {
 
 var errNotFound = errors.New("not found")
 
+// The default client would follow a redirect with a GET, and so report a PUT or a DELETE that has not happened.
+var client = http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+
 // findFlag returns nil if the flag does not exist.
 func findFlag(ctx context.Context, name string) (*flag, error) {
 	reply, err := call(ctx, http.MethodGet, name, nil)
@@ -60,7 +63,7 @@ func call(ctx context.Context, method string, name string, body []byte) ([]byte,
 	}
 	outgoing.Header.Set("Content-Type", "application/json")
 
-	response, err := http.DefaultClient.Do(outgoing)
+	response, err := client.Do(outgoing)
 	if err != nil {
 		return nil, err
 	}

@@ -93,7 +93,7 @@ describe('split a stack', () => {
 
     await world.deploy({ Shop: bob(), Data: fromShop() });
     await world.rollBack({ Shop: empty(), Data: bob() });
-    expect(world.read()?.mark).toContain(':stack/Data/');
+    expect(await world.fail({ Shop: bob({ role: 'writer' }) })).toContain('that of Bob in the stack Data');
     await world.deploy({ Shop: empty(), Data: bob() }, ['Data', 'Shop']);
 
     await world.expectOwner('Data');

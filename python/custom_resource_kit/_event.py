@@ -13,8 +13,8 @@ from typing import Any, Literal
 from ._wire import (
     hash_parts,
     list_secret_properties,
-    parse_placeholder_id,
     parse_output_names,
+    parse_placeholder_id,
     parse_scalar,
     restore_properties,
 )

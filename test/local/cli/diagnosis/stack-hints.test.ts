@@ -57,7 +57,7 @@ test.each([
 
   const printed = print({ stackName: 'Demo', status: 'UPDATE_COMPLETE', failed: false, events, outputs: {} });
 
-  expect(printed.includes("To keep the thing on AWS, call overrideLogicalId('Old')")).toBe(hasHint);
+  expect(printed.includes('To keep the thing on AWS, call Things.of(construct).keepLogicalIds')).toBe(hasHint);
 });
 
 test.each([

@@ -32,7 +32,7 @@ class Definition:
     named: NamedThings | None = None
     """Set for a `NamedHandler`, whose `functions` call those of the author."""
     outputs: type | None = None
-    """Only `LocalResource` compares the outputs with it. In a deployment, a failure could also fail the rollback."""
+    """A deployment only drops other outputs, because a failure could also fail the rollback."""
 
 
 class Context:

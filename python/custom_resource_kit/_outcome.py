@@ -67,7 +67,8 @@ class Outcome:
                 "A handler with outputs needs a read function, because a rollback must return them again. "
                 "Register @handler.read, and return ReadResult(outputs=...)."
             )
-        return build_success(self._event, physical_id, result, is_new=split_physical_id(physical_id)[0] in self.created)
+        is_new = split_physical_id(physical_id)[0] in self.created
+        return build_success(self._event, physical_id, result, self._context.definition.outputs, is_new=is_new)
 
     def fail(self, error: BaseException) -> Response:
         """A failed Update keeps its ID, because another ID has cost users the original thing (aws/aws-cdk#19188)."""

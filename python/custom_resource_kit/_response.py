@@ -44,8 +44,10 @@ def expect_result(name: str, returned: object) -> Result:
     raise RequestError(message) if may_be_unfinished else ResultError(message)
 
 
-def build_success(event: Event, physical_id: str, result: Result, *, is_new: bool) -> Response:
-    """:param is_new: whether this request is known to have created the thing. Any other must survive a failed poll"""
+def build_success(event: Event, physical_id: str, result: Result, kind: type | None, *, is_new: bool) -> Response:
+    """:param kind: the outputs' class, if the handler declares one
+    :param is_new: whether this request is known to have created the thing. Any other must survive a failed poll
+    """
     response: Response = {"Status": "SUCCESS", "PhysicalResourceId": physical_id}
     copied = {"RequestId": event.request_id, "StackId": event.stack_id, "LogicalResourceId": event.logical_id}
     if result.pending is not None:
@@ -60,6 +62,10 @@ def build_success(event: Event, physical_id: str, result: Result, *, is_new: boo
         if not isinstance(result.no_echo, bool):
             raise ResultError(f"no_echo must be True or False, but is {result.no_echo!r}.")
         data = flatten(result.outputs)
+        if kind is not None:
+            # An instance of a subclass may have private fields, which no typed test would show.
+            known = {*(list_field_names(kind) or ()), *event.output_names}
+            data = {name: value for name, value in data.items() if known & {name, name.partition(".")[0]}}
         # This is no failure, because the template may not read them. If it does, CloudFormation fails the stack.
         omitted = [name for name in event.output_names if name not in data]
         if missing := [name for name in omitted if not _is_optional(result.outputs, name)]:

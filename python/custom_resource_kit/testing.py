@@ -8,6 +8,7 @@ import uuid
 from collections.abc import Callable, Mapping
 from contextlib import nullcontext
 from dataclasses import dataclass, field, replace
+from types import GenericAlias
 from typing import TYPE_CHECKING, Any, Generic, TypedDict, TypeVar, cast, overload
 
 from ._aws_guard import reject_aws_calls
@@ -70,6 +71,9 @@ class LocalResource(Generic[P, Outputs]):
     :param allow_aws_credentials: whether the handler may call AWS, with the shell's credentials. Otherwise, the
         connection fails, and the method raises `RuntimeError`
     """
+
+    if not TYPE_CHECKING:
+        __class_getitem__ = classmethod(GenericAlias)
 
     @overload
     def __init__(self: LocalResource, handler: BaseHandler[Any, object], **options: Unpack[_Options]) -> None: ...

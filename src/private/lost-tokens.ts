@@ -31,7 +31,7 @@ function listLostTokens(): readonly LostToken[] {
       // The CDK only recognizes `e+289`, which Python and Go also write: STRINGIFIED_NUMBER_PATTERN in aws-cdk-lib's
       // core/lib/private/encoding.ts. Java writes `E289`, and .NET `E+289` with the locale's decimal separator. Go's
       // `%f` and Python's `int()` write all 290 digits, and `%e` too few.
-      pattern: /-1[.,]\d{10,16}E\+?289|-1[.]\d{1,9}e\+289|-1[89](?:,?\d{3}){96}(?!\d)/,
+      pattern: /-1[.,]\d{10,16}E\+?289|-(?:1[.]\d{1,9}|[2-9][.]\d+)e\+289|-1[89](?:,?\d{3}){96}(?!\d)/,
       found: "a number token's placeholder",
       fix: convert,
     },

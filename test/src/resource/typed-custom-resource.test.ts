@@ -181,6 +181,11 @@ describe('properties', () => {
       `properties.a ${allowed}, but it is 1152921504606847000, which has lost precision. Pass it as a string.`,
     ],
     [
+      "a number token in Go's int()",
+      -(2 ** 63),
+      `properties.a ${allowed}, but it is -9223372036854776000, which has lost precision. Do not convert or compute with a token.`,
+    ],
+    [
       'an object that contains itself',
       cyclic,
       `properties.a.self ${allowed}, but it is an object that contains itself. Pass a copy without the cycle.`,

@@ -93,6 +93,14 @@ def test_a_model_responds_with_its_fields_names_and_is_validated_once() -> None:
     assert LocalResource(handler).create() == Outputs(RuleCount=1)
 
 
+def test_a_field_that_only_a_subclass_has_is_not_sent() -> None:
+    @dataclass
+    class Row(Counts):
+        dsn: str
+
+    assert a_handler(Counts, Row(1, "private"))(an_event("Create", {}), CONTEXT)["Data"] == {"rule_count": "1"}
+
+
 def test_without_the_class_the_outputs_are_strings() -> None:
     assert LocalResource(a_handler(None, Counts(0))).create() == {"rule_count": "0"}
 
@@ -147,5 +155,5 @@ def test_the_outputs_must_be_a_class_with_fields(outputs: Any) -> None:
 def test_an_annotation_can_name_or_omit_the_class() -> None:
     assert Handler[Policy](Policy)
     assert Handler[Policy, Counts] | NamedHandler[Policy] | NamedHandler[Policy, Literal[True], Counts] | None
-    assert Result[Counts] | ReadResult[Counts] | LocalResource[Policy, Counts] | None
+    assert Result[Counts] | ReadResult[Counts] | LocalResource[Policy, Counts] | LocalResource[Policy] | None
     assert Result[Counts](outputs=Counts(0)) == Result(outputs=Counts(0))

@@ -96,7 +96,12 @@ class Target:
         return ADOPT in event.declared and ADOPT not in event.old_declared
 
     def _find_predecessor(self, mark: str | None) -> str | None:
-        declared = self._list_predecessors(self.request._wanted.event.declared)
+        event = self.request._wanted.event
+        if self.request.request_type == "Update" and self._is_bound(mark, self.request.owner, ""):
+            added = tuple(entry for entry in event.declared if entry not in event.old_declared)
+            return next(iter(self._list_predecessors(added)), None)
+
+        declared = self._list_predecessors(event.declared)
         return next((one for one in declared for end in ("", SHARED, ADOPTED) if self._is_bound(mark, one, end)), None)
 
     def _list_predecessors(self, declared: tuple[str, ...]) -> list[str]:

@@ -93,7 +93,7 @@ describe('split a stack', () => {
 
     await world.deploy({ Shop: bob(), Data: fromShop() });
     await world.rollBack({ Shop: empty(), Data: bob() });
-    expect(await world.fail({ Shop: bob({ role: 'writer' }) })).toContain('that of Bob in the stack Data');
+    await world.deploy({ Shop: bob({ role: 'writer' }) });
     await world.deploy({ Shop: empty(), Data: bob() }, ['Data', 'Shop']);
 
     await world.expectOwner('Data');
@@ -322,6 +322,16 @@ describe.each(NAMED)('a %s thing', (kind) => {
     await world.rollBack({ Shop: adopting(renamed) });
     await world.deploy({ Shop: adopting(renamed) });
     await world.deploy({ Shop: bob(renamed) });
+
+    await world.expectOwner('Shop');
+  });
+
+  test('stays with its old host name if that change is given up', async () => {
+    await world.start({ Shop: bob({ kind }) });
+    await world.rollBack({ Shop: adopting({ kind, host: 'alias' }) });
+
+    await world.deploy({ Shop: adopting({ kind }) });
+    await world.deploy({ Shop: bob({ kind }) });
 
     await world.expectOwner('Shop');
   });

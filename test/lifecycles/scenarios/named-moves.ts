@@ -83,6 +83,13 @@ const WITH_MARKS: readonly Scenario[] = [
     users: ['#1 a/bob 3'],
   },
   {
+    name: 'the rollback of the removal of movedFrom shares the mark again, so that the move can be given up',
+    steps: [OLD, MOVED, { siblingFails: true }, 'stack deleted', { ...OLD, size: '2' }],
+    statuses: ['ok', 'ok', 'rolled back', 'ok', 'ok'],
+    users: ['#1 a/bob 2'],
+    reports: KEPT,
+  },
+  {
     name: 'a rename during a move keeps the shared thing, and owns the new one',
     steps: [OLD, MOVED, { ...MOVED, name: 'ann' }, 'stack deleted', { ...OLD, size: '2' }],
     statuses: ['ok', 'ok', 'ok', 'ok', 'ok'],

@@ -1,7 +1,7 @@
 /** Calls `apply`, and confirms with `find` what it has done. python/custom_resource_kit/_named_confirm.py has the same rules. */
 import { callApply, InvalidFound, listChangedNames, type Existing, type Target } from './calls';
 import { locate } from './locate';
-import { mayTakeUnmarked } from './marks';
+import { mayTake } from './marks';
 import {
   describeConflict,
   describeHiddenThing,
@@ -36,7 +36,7 @@ export async function applyToMissing(target: Target): Promise<unknown> {
 /** Returns the old thing of a replacement without marks, if it is known to be missing. */
 export async function findMissingOld(target: Target): Promise<Target | undefined> {
   const { hasMark, request } = target;
-  if (hasMark || listChangedNames(target).length === 0 || mayTakeUnmarked(request)) return undefined;
+  if (hasMark || listChangedNames(target).length === 0 || mayTake(target)) return undefined;
 
   const old = locate(target, { ...request, properties: request.oldProperties });
   const { existing, failure } = old ? await lookUpBriefly(old) : {};

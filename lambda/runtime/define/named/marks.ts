@@ -5,6 +5,7 @@
  * |-------------------------------------------------|------------------------------------------------------------|
  * | a plain mark                                    | that mark, because a rollback may restore its bundle       |
  * | a mark of the predecessor in `movedFrom`        | the predecessor's shared mark                              |
+ * | its own mark, and `movedFrom` is added          | the same, because that may be the rollback of its removal  |
  * | its own shared mark, unless `adopt` is added    | that mark, because a successor may be using the thing      |
  * | `adopt`                                         | the adopted mark                                           |
  * | anything else                                   | the mark for its ID                                        |
@@ -65,16 +66,16 @@ export function suggestMark(request: Request, id: string, mark: string | undefin
   return isLong ? owner : shortOwner;
 }
 
-/** Whether the stack declares that the resource takes a thing with this mark, or with an edited one. */
-export function mayTakeMarked(request: Request, id: string, mark: string | undefined): boolean {
+/** Whether the stack declares that the resource takes a thing with this mark. */
+export function mayTake(
+  { hasMark, request, id }: { hasMark: boolean; request: Request; id: string },
+  mark?: string,
+): boolean {
+  // Only a removal policy stops the old Delete. A Create may stem from a rename, whose old resource has none.
+  if (!hasMark && request.requestType === 'Create') return getNamedMembers(request).declared.includes(OLD_IS_RETAINED);
+
   const isOfOtherResource = isMark(mark) && !request.owns(mark);
   return isOfOtherResource ? findPredecessor(request, id, mark) !== undefined : addsAdopt(request);
-}
-
-/** Only a removal policy stops the old Delete. A Create may stem from a rename, whose old resource has none. */
-export function mayTakeUnmarked(request: Request): boolean {
-  const isCreate = request.requestType === 'Create';
-  return isCreate ? getNamedMembers(request).declared.includes(OLD_IS_RETAINED) : addsAdopt(request);
 }
 
 /** A forgotten declaration must not take the thing of a later name. */
@@ -83,9 +84,13 @@ function addsAdopt(request: Request): boolean {
   return declared.includes(ADOPT) && !oldDeclared.includes(ADOPT);
 }
 
-/** Returns the plain mark of the declared predecessor that has left this mark. */
+/** Returns the plain mark of the declared predecessor with which the resource shares a thing that has this mark. */
 function findPredecessor(request: Request, id: string, mark: string | undefined): string | undefined {
-  const predecessors = listPredecessors(request, getNamedMembers(request).declared);
+  const { declared, oldDeclared } = getNamedMembers(request);
+  const added = request.requestType === 'Update' ? declared.filter((entry) => !oldDeclared.includes(entry)) : [];
+  if (isBound(mark, request.owner, id)) return listPredecessors(request, added)[0];
+
+  const predecessors = listPredecessors(request, declared);
   return predecessors.find((one) => [id, id + SHARED, id + ADOPTED].some((binding) => isBound(mark, one, binding)));
 }
 

@@ -94,8 +94,7 @@ function suggestFix(value: unknown): string {
   if (value === undefined) return 'Remove the element from the list.';
   if (value === null) return 'Omit it.';
   // That is an overflowed int, or a multiple of a token's placeholder.
-  if (typeof value === 'number' && Number.isFinite(value) && value <= -(2 ** 63))
-    return 'Do not convert or compute with a token.';
+  if (Number.isInteger(value) && Number(value) <= -(2 ** 63)) return 'Do not convert or compute with a token.';
   if (typeof value === 'bigint' || Number.isInteger(value)) return 'Pass it as a string.';
   if (typeof value === 'number') return 'Pass a finite number or a string.';
   if (typeof value !== 'object') return 'Pass data instead.';

@@ -12,6 +12,7 @@
 import { CfnDeletionPolicy, CfnResource, Stack, Stage } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { Declarations, declare, isNamed, retain } from './declarations';
+import { createAppCache } from '../../packaging/shared/once-per-app';
 import { areKnownToDiffer, misuse, spellName, spellNames } from '../../private/checks';
 import { findRootStack, listResources } from '../../private/dependencies';
 import { isInSelectedStack } from '../../private/selected-stacks';
@@ -40,9 +41,15 @@ export interface OldStack {
   readonly resources: ReadonlyMap<string, CfnResource>;
 }
 
-/** A stack's construct ID counts, too, because a stage puts a prefix before its name. */
+const getOldStack = createAppCache<OldStack>();
+
 export function findOldStack(scope: IConstruct, name: string): OldStack {
   const own = findRootStack(scope);
+  return getOldStack(own, [own.node.path, name], () => describeOldStack(own, name));
+}
+
+/** A stack's construct ID counts, too, because a stage puts a prefix before its name. */
+function describeOldStack(own: Stack, name: string): OldStack {
   const isNear = ({ account, region }: Stack): boolean =>
     !areKnownToDiffer(account, own.account) && !areKnownToDiffer(region, own.region);
 

@@ -135,8 +135,12 @@ export class Things {
     if (one === undefined || all.length > 1) throw describeCount(this.scope, method, all);
 
     if (!one.forms.every(fits)) {
-      const message = `${method} needs ${needed}, which synthesis does not see. Remove the call, or if the handler does fit, acknowledge this.`;
-      addWarning(one.scope, 'unfitHandler', spellNames(message));
+      const fix = 'Remove the call, or if the handler does fit, acknowledge this.';
+      addWarning(
+        one.scope,
+        'unfitHandler',
+        `${spellName(method)} needs ${needed}, which synthesis does not see. ${fix}`,
+      );
     }
     return one;
   }

@@ -8,6 +8,7 @@ import {
   ProviderTransport,
   RelayProvider,
   ResourceProvider,
+  Things,
   TypedCustomResource,
 } from 'cdk-custom-resource-kit';
 
@@ -58,5 +59,24 @@ export function synth(outdir: string, variation: Variation = {}): string {
   addHost('Shop', new RelayProvider(stack, 'Relay', { handler: relayed, withoutFront }));
 
   new CfnResource(stack, 'Last', { type: 'AWS::SNS::Topic', properties: { DisplayName: last } });
+  return app.synth().directory;
+}
+
+/** Another stack, to which the things with a mark move. */
+export function synthSuccessor(outdir: string, isMoving: boolean): string {
+  const app = new App({ outdir, stackTraces: false });
+  const stack = new Stack(app, 'Successor');
+
+  const handlers = {
+    Web: ProviderHandler.fromEntry(locate('handler.ts')),
+    Mail: ProviderHandler.fromPython(locate('python/index.py')),
+  };
+  for (const [name, handler] of Object.entries(handlers)) {
+    const provider = new ResourceProvider(stack, `${name}Provider`, { handler });
+    const properties = { zone: 'blue', name, size: 1 };
+    new TypedCustomResource(stack, name, { provider, resourceType: 'Custom::Host', properties });
+  }
+
+  if (isMoving) Things.of(stack).movedFrom({ stackName: 'Released' });
   return app.synth().directory;
 }

@@ -3,9 +3,9 @@
  * VERSION` adds the installed version's stack.
  */
 import { deepStrictEqual, match } from 'node:assert';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { synth, type Variation } from './app';
+import { synth, synthSuccessor, type Variation } from './app';
 import { LocalCloudFormation, succeeded } from 'cdk-custom-resource-kit/local';
 
 const DEPLOYED = path.join(__dirname, 'deployed');
@@ -88,9 +88,40 @@ async function play(version: string): Promise<void> {
   }
 }
 
+/** The stored stack keeps its code, which knows no shared mark. */
+async function playMove(version: string): Promise<void> {
+  const copy = `${version}-moved`;
+  cpSync(locateThings(version), locateThings(copy), { recursive: true });
+  const { 'Mail.blue': mail, 'Web.blue': web } = readThings(copy);
+  const listData = (things: readonly unknown[]): unknown[] => things.map((thing) => Reflect.get(Object(thing), 'data'));
+
+  const state = path.join(DEPLOYED, version, 'state.json');
+  const cloudFormation = await LocalCloudFormation.load(state, createOptions(copy));
+  const deploy = async (isMoving: boolean): Promise<void> => {
+    const assembly = synthSuccessor(mkdtempSync(path.join(__dirname, 'assembly-')), isMoving);
+    succeeded(await cloudFormation.deploy('Successor', { assembly }));
+  };
+
+  try {
+    await deploy(true);
+    succeeded(await cloudFormation.destroy('Released'));
+    await deploy(false);
+    deepStrictEqual(listData(Object.values(readThings(copy))), listData([mail, web]));
+    console.log([`named ${version}`, 'the old code deletes no thing that has moved'].join(' | '));
+
+    succeeded(await cloudFormation.destroy('Successor'));
+    deepStrictEqual(readThings(copy), {});
+  } finally {
+    await cloudFormation.close();
+  }
+}
+
 async function main([command, version = '']: string[]): Promise<void> {
   if (command === 'store') return store(version);
-  for (const stored of readdirSync(DEPLOYED)) await play(stored);
+  for (const stored of readdirSync(DEPLOYED)) {
+    await playMove(stored);
+    await play(stored);
+  }
 }
 
 void main(process.argv.slice(2));

@@ -162,7 +162,7 @@ test.each(['../test/docs/readme/samples-0.10.0.md', 'recipes/restored-setting.md
 
     const { stdout } = await runCli(['deploy', renamed, '--state', state]);
 
-    expect(stdout.match(/^hint: .*/gm)).toEqual([expect.stringContaining('overrideLogicalId')]);
+    expect(stdout.match(/^hint: .*/gm)).toEqual([expect.stringContaining('keepLogicalIds')]);
   },
 );
 

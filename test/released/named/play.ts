@@ -93,7 +93,8 @@ async function playMove(version: string): Promise<void> {
   const copy = `${version}-moved`;
   cpSync(locateThings(version), locateThings(copy), { recursive: true });
   const { 'Mail.blue': mail, 'Web.blue': web } = readThings(copy);
-  const listData = (things: readonly unknown[]): unknown[] => things.map((thing) => Reflect.get(Object(thing), 'data'));
+  const listData = (things: readonly (object | undefined)[]): unknown[] =>
+    things.map((thing = {}) => Reflect.get(thing, 'data'));
 
   const state = path.join(DEPLOYED, version, 'state.json');
   const cloudFormation = await LocalCloudFormation.load(state, createOptions(copy));

@@ -107,7 +107,7 @@ export const CEILINGS_OF_MOVES = {
 
   // Not played: as above.
   'reverse-return': 8,
-  // Not played: `adopt` for a thing that the other resource uses, if no mark shows that. It declares the thing unused.
+  // Not played: `adopt` for a thing that another resource uses or is creating, if no mark shows that.
   'adopts-live-thing': 76,
 };
 

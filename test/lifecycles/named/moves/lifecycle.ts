@@ -31,6 +31,8 @@ export class Moves {
   /** The strangers' things that a deployment has tried to adopt, and those that a resource has used since. */
   readonly #offered = new Set<Thing>();
   readonly #adopted = new Set<Thing>();
+  /** The things whose mark a cancelled Update that adds `movedFrom` may have shared after its rollback. */
+  readonly #sharedLate = new Set<Thing | undefined>();
   #deployment: Deployment;
   #revision = 0;
   #isOver = false;
@@ -80,12 +82,14 @@ export class Moves {
     this.#isOver = recovery.wasSkipped || recovery.isStillStuck;
 
     const target = wanted && service.find(wanted);
+    const addsMove = !isNew && wanted?.from !== undefined && wanted.from !== old?.from;
+    if (addsMove && deployment.struck.some(({ kind }) => kind === 'cancel')) this.#sharedLate.add(target);
     if (addsAdopt && target?.creator === STRANGER) this.#offered.add(target);
     const problem =
       this.#findTrespass(old, wanted) ?? (recovery.wasStuck ? this.#judgeStuckStack(own, wanted) : undefined);
 
-    // Without `movedFrom`, the resource claims the thing for itself. Even its rollback does not share it again.
-    const isClaimed = old?.from !== undefined && wanted !== undefined && wanted.from !== old.from;
+    // Without `movedFrom`, the resource claims the thing for itself. A rollback shares it again.
+    const isClaimed = hasSucceeded && old?.from !== undefined && wanted !== undefined && wanted.from !== old.from;
     if (isClaimed && other.thing === service.find(old)) other.thing = undefined;
     if (hasSucceeded) this.#settle(own, other, wanted);
     if (hasSucceeded && existing && existing === own.thing && (isNew || addsAdopt)) this.taken.add(step.edit);
@@ -108,6 +112,8 @@ export class Moves {
   /** A shared mark is the predecessor's own. */
   #mayAdoptFrom(other: Side, own: Side, thing: Thing | undefined): boolean {
     const isSuccessor = other.resource?.from === formatAddress(own);
+    const isUnfinished = thing?.mark === '' && ![US, STRANGER].includes(thing.creator);
+    if (isUnfinished) return true;
     return thing !== undefined && thing === other.thing && (thing.mark === '' || isSuccessor);
   }
 
@@ -166,7 +172,9 @@ export class Moves {
       exceptions.applyIf('stuck-reverse-update', !story.design.hasMark && isReversed) ||
       exceptions.applyIf(
         'stuck-without-mark',
-        story.design.hasMark && inPlace && (inPlace !== thing || inPlace.mark === '' || isRespelled),
+        story.design.hasMark &&
+          inPlace &&
+          (inPlace !== thing || inPlace.mark === '' || isRespelled || this.#sharedLate.has(inPlace)),
       );
     return isAccepted ? undefined : 'the stack was stuck';
   }

@@ -101,7 +101,9 @@ class NamedHandler(BaseHandler[P, Outputs], Generic[P, M, Outputs]):
     def apply(
         self, function: Callable[[Request[P], T | None], Result[Outputs] | N]
     ) -> Callable[[Request[P], T | None], Result[Outputs] | N]:
-        """Makes the thing match the properties, and stores `owner` or `short_owner` on it, if possible at creation.
+        """Makes the thing match the properties, and stores `owner` or `short_owner` on it every time.
+
+        A move changes the mark. If possible, store it in the call that creates the thing.
 
         The second argument is what `find` has returned. That thing may be half finished, so repeat every step but its
         creation. If the function fails, a new thing that already has its mark is normally deleted. If it succeeds,

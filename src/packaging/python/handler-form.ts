@@ -43,11 +43,13 @@ export function noteHandlerForm(provider: IConstruct, source: PythonSource, file
   const deleting = handlers.find((methods) => methods.includes('delete'));
   if (!deletesOnlyOwnThing && deleting === undefined) return;
 
+  // Another handler of the file may differ. A call ends with the first parenthesis at the end of a line.
+  const calls = assignments.map(({ index }) => entry.slice(index).split(/\)\s*$/m)[0]);
   formsByProvider.set(provider, {
     deletesOnlyOwnThing,
     usesApply: deleting?.includes('apply') ?? false,
     updatesInPlace: isOnly('NamedHandler') || handlers.flat().some((method) => ['apply', 'update'].includes(method)),
-    hasMark: isOnly('NamedHandler') ? !/\bhas_mark *=(?! *True)/.test(entry) : undefined,
+    hasMark: isOnly('NamedHandler') ? !/\bhas_mark *=(?! *True)/.test(calls.join()) : undefined,
   });
 }
 

@@ -8,6 +8,7 @@
  * | is any other               | the same, if its creation may take over     | an error                                  |
  *
  * It is also an error if another root stack is in the app without the old resource, because it may be deployed first.
+ * So are two resources with one predecessor, as when every environment names the stack of production.
  */
 import { CfnDeletionPolicy, CfnResource, Stack, Stage } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
@@ -42,6 +43,7 @@ export interface OldStack {
 }
 
 const getOldStack = createAppCache<OldStack>();
+const getFirstSuccessor = createAppCache<IConstruct>();
 
 export function findOldStack(scope: IConstruct, name: string): OldStack {
   const own = findRootStack(scope);
@@ -69,6 +71,9 @@ export function moveResource(declarations: Declarations, from: OldStack, oldId: 
   if (old === resource) {
     throw misuse(scope, spellNames('movedFrom names this very resource. Pass the old stackName, or the old path.'));
   }
+
+  const first = getFirstSuccessor(scope, [resource.stack.environment, from.name, oldId], () => scope);
+  if (first !== scope) addWarning(scope, 'notMoved', describeSecondSuccessor(first, from.name));
 
   // The CLI shows only the errors of the stacks that it deploys.
   const otherRoot = from.stack && findRootStack(from.stack) !== findRootStack(resource) ? from.stack : undefined;
@@ -103,6 +108,13 @@ function rejectOtherThing({ resource, scope, replaceOn }: Declarations, old: Cfn
   const problem = `The old resource has another ${edited}, so its thing may not move, and be deleted.`;
   if (edited) addWarningInValidation(scope, 'notMoved', `${problem} Keep both equal until the move has finished.`);
   return [];
+}
+
+function describeSecondSuccessor({ node }: IConstruct, stackName: string): string {
+  return (
+    `${node.path} has moved from the same resource of ${stackName}, so this one could take its thing, and later ` +
+    `delete it. Give each environment its own ${spellName('stackName')}.`
+  );
 }
 
 function describeMissingResource({ node }: IConstruct, oldId: string): string {

@@ -5,7 +5,7 @@ import { checkIs, misuse, spellName } from '../../private/checks';
 import { findRootStack } from '../../private/dependencies';
 import { warnOfLostTokens } from '../../private/lost-tokens';
 import { findSecrets, findSecretsByLogicalId } from '../../private/secret-attributes';
-import { containsSecret } from '../../private/secrets';
+import { containsSecret, SECRET_MESSAGE } from '../../private/secrets';
 import { findReferences } from '../../private/template-graph';
 import { addWarningInValidation } from '../../private/warnings';
 import { canonicalJson, sha256 } from '../../wire/hash';
@@ -18,7 +18,7 @@ export function encodeRerunValues({ resource, scope }: Declarations, values: unk
   checkIs(scope, values, { name: 'rerunOn', member: 'map', allowed: 'a list', fix: 'Wrap the value in a list.' });
   const noSecret = `${name} must not refer to a secret. Pass its version, or a number that you increase with it.`;
   const [error] = validateValue(values, { scope, path: name });
-  if (error !== undefined) throw misuse(scope, error.includes('a secret') ? noSecret : error);
+  if (error !== undefined) throw misuse(scope, error.endsWith(SECRET_MESSAGE) ? noSecret : error);
 
   warnOfLostTokens(scope, { rerunOn: values });
   if (!hasUnresolved(values)) return sha256(canonicalJson(values)).slice(0, DIGEST_LENGTH);

@@ -25,6 +25,8 @@ const SOURCES = {
   'replaces.js': define("defineHandler({ neverShared: true, create() {}, update: 'replace', read() {}, delete() {} })"),
   'marked.py': python('NamedHandler(dict, replace_on=["name"])', 'find', 'apply', 'delete'),
   'unmarked.py': python('NamedHandler(dict, replace_on=["name"], has_mark=False)', 'find', 'apply', 'delete'),
+  'both.py': python('NamedHandler(dict, replace_on=["name"])\nother = NamedHandler(dict, has_mark=False)', 'delete'),
+  'long.py': python('NamedHandler(\n    dict,\n    replace_on=("name",),\n    has_mark=False,\n)', 'delete'),
   'applies.py': python('Handler(dict)', 'apply'),
   'creates.py': python('Handler(dict)', 'create'),
 };

@@ -171,6 +171,21 @@ describe('movedFrom', () => {
     expect(errors).toEqual(['Prod-Old: notMoved']);
   });
 
+  test.each<[string, (name: string) => [string, cdk.Environment], string[]]>([
+    ["production's stack", () => ['ProdOld', {}], ['Dev: notMoved']],
+    ['its own stack', (name) => [`${name}Old`, {}], []],
+    ['a stack of its own account', (name) => ['Old', { account: (name === 'Dev' ? '1' : '2').repeat(12) }], []],
+  ])('in a second environment that names %s is an error only if both name one resource', (_, locate, expected) => {
+    const { errors } = synth((_shop, app) => {
+      for (const name of ['Prod', 'Dev']) {
+        const [stackName, env] = locate(name);
+        Things.of(aThing(new cdk.Stack(app, name, { env }), 'Orders')).movedFrom({ stackName });
+      }
+    });
+
+    expect(errors).toEqual(expected);
+  });
+
   test('finds an old resource that keeps an earlier logical ID, in a later stack', () => {
     const { errors } = synth((shop, app) => {
       Things.of(aThing(shop, 'Orders')).movedFrom({ stackName: 'Old', path: 'First' });
@@ -325,6 +340,7 @@ describe('RETAIN_ON_UPDATE_OR_DELETE', () => {
   test.each<[string, (shop: cdk.Stack) => unknown]>([
     ['in TypeScript', (shop) => aThing(shop, 'Orders', 'marked.js', POLICY)],
     ['in Python', (shop) => aThing(shop, 'Orders', 'marked.py', POLICY)],
+    ['beside a handler without marks', (shop) => aThing(shop, 'Orders', 'both.py', POLICY)],
     ['by an aspect', (shop) => (aThing(shop, 'Orders'), cdk.RemovalPolicies.of(shop).retainOnUpdateOrDelete())],
   ])('is an error for a named handler with marks, %s', (_, declare) => {
     expect(synth(declare).errors).toEqual(['Shop: rollbackDeletesRetained']);
@@ -332,6 +348,7 @@ describe('RETAIN_ON_UPDATE_OR_DELETE', () => {
 
   test.each<[string, (shop: cdk.Stack) => unknown]>([
     ['without marks', (shop) => aThing(shop, 'Orders', 'unmarked.js', POLICY)],
+    ['without marks, in a call of several lines', (shop) => aThing(shop, 'Orders', 'long.py', POLICY)],
     ['in a nested stack', (shop) => aThing(new cdk.NestedStack(shop, 'Data'), 'Orders', 'marked.js', POLICY)],
     ['with adopt', (shop) => Things.of(aThing(shop, 'Orders', 'marked.js', POLICY)).adopt()],
     [

@@ -1,6 +1,6 @@
 /** Asks CloudFormation about the deployment that a request belongs to, because a request does not show it. */
-import type { RunRequest } from './run';
 import type { SentTask } from '../../src/wire/deploy-task';
+import type { Logger } from '../runtime';
 import type { Clock } from '../shared/clock';
 import {
   createStackQuery,
@@ -10,6 +10,20 @@ import {
   readStackPhase,
   type StackQuery,
 } from '../shared/stack-phase';
+
+/** What a run and its deployment need from the request. */
+export interface RunRequest {
+  readonly requestType: string;
+  readonly logicalResourceId: string;
+  readonly stackId: string;
+  readonly owner: string;
+  readonly idempotencyToken: string;
+  readonly sentAt: Date;
+  readonly deadline: Date;
+  readonly signal: AbortSignal;
+  readonly log: Logger;
+  readonly retryWhileDenied: <T>(call: () => Promise<T>) => Promise<T>;
+}
 
 export class Deployment {
   constructor(

@@ -8,10 +8,13 @@ import { Example, quote, Thing } from '../model/subject';
 import { describeExample } from '../values/example-values';
 
 export const STAYS = 'It still exists after its Delete succeeded.';
+export const STAYS_UNMARKED = 'The runtime deletes no thing whose mark `find` does not show.';
 export const AFTER_REJECTION =
   'The check deliberately requested a name that was taken, and that request failed. ' +
   'If the handler had created something by then, such as a role for the thing, that may still exist.';
 const SPARED = 'The check sent no Delete, because the thing may have existed before.';
+const LOST_FIX =
+  'In `apply`, keep {the mark} on a thing that was found. If a call overwrites the whole thing, pass the mark again.';
 
 export interface Entry {
   readonly thing: Thing;
@@ -181,4 +184,12 @@ export class CleanUp {
       if (direct && (await this.scenario.remains({ ...thing, example, physicalId: direct.id }))) unclean.add(example);
     }
   }
+}
+
+/** Reports a thing that the scenario has created, and whose Delete the runtime has skipped. */
+export function noteLostMark({ findings }: CheckContext, steps: readonly string[], thing: Thing): void {
+  const problem = `The thing ${quote(thing)} has lost its mark, so the Delete has spared it. Every Update would fail.`;
+  const rule = findings.playing === 'create' ? 'update' : findings.playing;
+  findings.addViolation(rule, new Violation('unmarked', problem, [...steps], LOST_FIX));
+  findings.addLeftover(quote(thing), STAYS_UNMARKED);
 }

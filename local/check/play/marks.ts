@@ -2,17 +2,16 @@
  * Notices that the thing of a named handler lacks its ownership mark. The runtime then skips its Delete and fails its
  * Update, which would look like bugs of `delete` and of every rule that follows.
  */
-import type { CheckContext } from './context';
-import type { Result, Scenario } from './scenario';
+import { STAYS_UNMARKED } from './clean-up';
+import { CheckContext } from './context';
+import { Result, Scenario } from './scenario';
 import { MARK_NOT_SHOWN, THING_NOT_SHOWN } from '../../../lambda/shared/phrases';
 import { IF_NO_PLACE, Inconclusive, Violation } from '../model/rule-book';
-import { quote, Thing } from '../model/subject';
+import { quote } from '../model/subject';
 import { describeExample } from '../values/example-values';
 
 export const NEEDS_MARK = new Inconclusive('They need a thing that has its ownership mark.', 'fix the mark');
 export const NEEDS_FIND = new Inconclusive('They need a thing that `find` returns.', 'fix `find`');
-
-const STAYS_UNMARKED = 'The runtime deletes no thing whose mark `find` does not show.';
 
 const UNSEEN_FIX =
   'In `apply`, store {the mark} on the thing. If it is there, let `find` return the thing with that value as `mark`. ' +
@@ -20,8 +19,6 @@ const UNSEEN_FIX =
 const UNFOUND_FIX =
   'In `find`, look the thing up as `apply` names it, and do not hide an error. If the service needs more time to show ' +
   'it, increase the timeout.';
-const LOST_FIX =
-  'In `apply`, keep {the mark} on a thing that was found. If a call overwrites the whole thing, pass the mark again.';
 
 /** @param created the result of the scenario's last request, which is an example's first Create */
 export async function expectMarked({ findings }: CheckContext, scenario: Scenario, created: Result): Promise<void> {
@@ -50,14 +47,6 @@ export function expectFound({ findings }: CheckContext, scenario: Scenario, crea
   findings.addViolation('create', new Violation('unfound', problem, [...scenario.steps], UNFOUND_FIX));
   findings.addLeftover(nameThing(created), 'The runtime deletes only what `find` returns.');
   throw NEEDS_FIND;
-}
-
-/** Reports a thing that the scenario has created, and whose Delete the runtime has skipped. */
-export function noteLostMark({ findings }: CheckContext, steps: readonly string[], thing: Thing): void {
-  const problem = `The thing ${quote(thing)} has lost its mark, so the Delete has spared it. Every Update would fail.`;
-  const rule = findings.playing === 'create' ? 'update' : findings.playing;
-  findings.addViolation(rule, new Violation('unmarked', problem, [...steps], LOST_FIX));
-  findings.addLeftover(quote(thing), STAYS_UNMARKED);
 }
 
 function nameThing(created: Result): string {

@@ -14,7 +14,7 @@ test('a usage error exits with 2', async () => {
     code: 2,
     stdout: '',
     stderr:
-      'cdk-custom-resource-kit: An argument is missing. Usage: deploy <cdk.out> [stack]\nFor usage, run npx cdk-custom-resource-kit deploy --help\n',
+      "cdk-custom-resource-kit: missing required argument 'cdk.out'\nFor usage, run npx cdk-custom-resource-kit deploy --help\n",
   });
 });
 
@@ -180,19 +180,19 @@ describe('help', () => {
 
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     for (const usage of [
-      'deploy <cdk.out> [stack]',
-      'destroy <cdk.out> [stack]',
-      'continue-update-rollback <cdk.out> [stack] --state FILE',
-      'invoke <cdk.out> <stack> <logical id> --event FILE',
+      'deploy [options] <cdk.out> [stack]',
+      'destroy [options] <cdk.out> [stack]',
+      'continue-update-rollback [options] <cdk.out> [stack]',
+      'invoke [options] <cdk.out> <stack> <logical-id>',
     ]) {
       expect(stdout).toContain(`\n  ${usage} `);
     }
-    expect(stdout).toContain('\nExit codes:\n  0  The command succeeded.\n  1  The stack failed');
+    expect(stdout).toContain('\nExit codes:\n  0    The command succeeded.\n  1    A stack failed');
   });
 
   test('for a command lists exactly the options that it accepts', async () => {
     const { stdout } = await runCli(['destroy', '--help']);
-    const options = [...stdout.matchAll(/^ {2}--([a-z-]+)/gm)].map(([, name]) => name);
+    const options = [...stdout.matchAll(/^ {2}(?:-h, )?--([a-z-]+)/gm)].map(([, name]) => name);
     expect(options).toEqual([
       'retain-resources',
       'state',
@@ -223,17 +223,16 @@ describe('help', () => {
     ['list', /\bcheck\b|invoked|Without it|failed/],
     ['invoke', /\bcheck\b|rolled back|forgotten/],
     ['check', /state file|invoked|rolled back/],
-  ])('for %s does not match %s, which belongs to another command', async (command, foreign) => {
+  ])('for %s has no option that matches %s, which belongs to another command', async (command, foreign) => {
     const { stdout } = await runCli([command, '--help']);
 
-    expect(stdout).toContain('\nExit codes:\n  0  ');
-    expect(stdout).not.toMatch(foreign);
+    const [options, exitCodes] = stdout.split('\nExit codes:\n');
+    expect(exitCodes).toMatch(/^ {2}0 /);
+    expect(options).not.toMatch(foreign);
   });
 
   test('has no line wider than 110 columns', async () => {
-    const helps = await Promise.all(
-      Object.keys(COMMANDS).map(async (command) => (await runCli([command, '--help'])).stdout),
-    );
+    const helps = await Promise.all(COMMANDS.map(async ([command]) => (await runCli([command, '--help'])).stdout));
     expect(helps.flatMap((help) => help.split('\n')).filter((line) => line.length > 110)).toEqual([]);
   });
 });

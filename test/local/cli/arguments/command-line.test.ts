@@ -2,11 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseCommandLine } from '../../../../local/cli/arguments/command-line';
+import { COMMANDS } from '../../../../local/cli/arguments/options';
 import { UsageError } from '../../../../local/cli/usage-error';
 
 const FOLDER = mkdtempSync(join(tmpdir(), 'command-line-'));
-const EVERY_DEPLOY_OPTION =
-  '--parameters, --no-rollback, --force-rollback, --watch, --stand-in, --state, --endpoint, --env, --region, --account, --node, --python, --install-sdk, --inspect, --timeout, --strict, --deliver-twice, --verbose, --logs, --report, --json, --help';
+const NO_COMMAND =
+  'The first argument must be one of: deploy, destroy, rollback, continue-update-rollback, list, check, invoke.';
 afterAll(() => rmSync(FOLDER, { recursive: true }));
 
 function captureUsageError(words: readonly string[]): string {
@@ -19,11 +20,7 @@ function captureUsageError(words: readonly string[]): string {
 
 describe('a usage error gives the cause and the fix', () => {
   test.each<[string, readonly string[], string]>([
-    [
-      'no command',
-      [],
-      'A command is required. Use one of: deploy, destroy, rollback, continue-update-rollback, list, check, invoke.',
-    ],
+    ['no command', [], NO_COMMAND],
     ...['0', '65536', '1e3', '0.0.0.0:9229'].map((port): [string, string[], string] => [
       `the port ${port}`,
       ['deploy', 'cdk.out', '--inspect', port],
@@ -34,45 +31,27 @@ describe('a usage error gives the cause and the fix', () => {
       ['destroy', 'cdk.out', '--inspect', '9229', '--timeout', '20'],
       '--timeout would fail a request that is paused by --inspect. Remove one of them.',
     ],
-    [
-      'an unknown command',
-      ['synth'],
-      'Unknown command "synth". Use one of: deploy, destroy, rollback, continue-update-rollback, list, check, invoke.',
-    ],
-    [
-      'a name from Object.prototype',
-      ['toString'],
-      'Unknown command "toString". Use one of: deploy, destroy, rollback, continue-update-rollback, list, check, invoke.',
-    ],
-    ['no assembly', ['deploy'], 'An argument is missing. Usage: deploy <cdk.out> [stack]'],
+    ['an unknown command', ['synth'], NO_COMMAND],
+    ['a name from Object.prototype', ['toString'], NO_COMMAND],
+    ['an option before the command', ['--state', 'x', 'list'], NO_COMMAND],
+    ['no assembly', ['deploy'], "missing required argument 'cdk.out'"],
     [
       'one argument too many',
       ['destroy', 'cdk.out', 'A', 'B'],
-      'Too many arguments: "B". Usage: destroy <cdk.out> [stack] --state FILE',
+      "too many arguments for 'destroy'. Expected 2 arguments but got 3.",
     ],
-    [
-      'an unknown option',
-      ['deploy', 'cdk.out', '--wait'],
-      `Unknown option "--wait". The options of deploy are: ${EVERY_DEPLOY_OPTION}.`,
-    ],
-    [
-      'an option of another command',
-      ['deploy', 'cdk.out', '--event', 'x'],
-      `Unknown option "--event". The options of deploy are: ${EVERY_DEPLOY_OPTION}.`,
-    ],
-    [
-      'an unknown short option',
-      ['deploy', 'cdk.out', '-x'],
-      `Unknown option "-x". The options of deploy are: ${EVERY_DEPLOY_OPTION}.`,
-    ],
-    ['a missing value', ['deploy', 'cdk.out', '--region'], '--region requires a value, as in "--region NAME".'],
+    ['an unknown option', ['deploy', 'cdk.out', '--wait'], "unknown option '--wait'"],
+    ['an option of another command', ['deploy', 'cdk.out', '--event', 'x'], "unknown option '--event'"],
+    ['an option of the program', ['deploy', 'cdk.out', '--version'], "unknown option '--version'"],
+    ['an unknown short option', ['deploy', 'cdk.out', '-x'], "unknown option '-x'"],
+    ['a missing value', ['deploy', 'cdk.out', '--region'], "option '--region <NAME>' argument missing"],
     [
       'an option instead of a value',
       ['deploy', 'cdk.out', '--region', '--json'],
-      '--region requires a value, as in "--region NAME". Got "--json".',
+      "option '--region <NAME>' argument missing",
     ],
-    ['an empty value', ['deploy', 'cdk.out', '--region='], '--region requires a value, as in "--region NAME". Got "".'],
-    ['a value for a flag', ['deploy', 'cdk.out', '--json=yes'], '--json does not take a value. Got "yes".'],
+    ['an empty value', ['deploy', 'cdk.out', '--region='], "option '--region <NAME>' argument missing"],
+    ['a value for a flag', ['deploy', 'cdk.out', '--json=yes'], "option '--json' takes no argument"],
     [
       'an option twice',
       ['deploy', 'cdk.out', '--region', 'eu-west-1', '--region', 'eu-west-2'],
@@ -157,7 +136,7 @@ describe('a usage error gives the cause and the fix', () => {
     [
       'no resource to retain',
       ['destroy', 'cdk.out', '--retain-resources', '--state', 'x'],
-      '--retain-resources requires a value, as in "--retain-resources ID ...". Got "--state".',
+      "option '--retain-resources <ID...>' argument missing",
     ],
     [
       'resources with commas',
@@ -180,14 +159,66 @@ describe('a usage error gives the cause and the fix', () => {
       '--event is required. Pass a JSON file, or - to read standard input.',
     ],
     ['no file to list', ['list'], '--state is required. Pass the file that deploy --state wrote.'],
-    [
-      'no logical ID',
-      ['invoke', 'cdk.out', 'Demo', '--event', '-'],
-      'An argument is missing. Usage: invoke <cdk.out> <stack> <logical id> --event FILE',
-    ],
+    ['no logical ID', ['invoke', 'cdk.out', 'Demo', '--event', '-'], "missing required argument 'logical-id'"],
   ])('%s', (_, words, message) => {
     expect(captureUsageError(words)).toBe(message);
   });
+});
+
+test.each([
+  'deploy cdk.out --tokn=SECRET',
+  'deploy cdk.out --tokn:SECRET',
+  'deploy cdk.out --tokn SECRET',
+  'deploy cdk.out Demo --tokn SECRET',
+  'deploy cdk.out -xSECRET',
+  'deploy cdk.out --json=SECRET',
+  'deploy cdk.out --state --tokn=SECRET',
+  'deploy cdk.out Demo --env A=1 B=SECRET',
+  '--tokn=SECRET deploy cdk.out',
+  'TOKEN=SECRET deploy cdk.out',
+])('the error for "%s" does not repeat the value', (line) => {
+  const parse = () => parseCommandLine(line.split(' '));
+
+  expect(parse).toThrow(UsageError);
+  expect(parse).not.toThrow('SECRET');
+});
+
+describe('an option with one value is rejected if it appears twice', () => {
+  const handler = join(FOLDER, 'handler.py');
+  beforeAll(() => writeFileSync(handler, ''));
+
+  const valid: Readonly<Record<string, readonly string[]>> = {
+    'continue-update-rollback': ['cdk.out', '--state', 'x'],
+    list: [],
+    check: [handler],
+    invoke: ['cdk.out', 'Demo', 'Provider', '--event', '-'],
+  };
+  const cases = COMMANDS.flatMap(([command, , , options]) =>
+    Object.entries(options)
+      .filter(([flags, description]) => /\w>$/.test(flags) && !description.endsWith('Repeatable.'))
+      .map(([flags]) => [command, flags.replace(/ .*/, '')] as const),
+  );
+
+  test.each(cases)('%s %s', (command, flag) => {
+    const words = [command, ...(valid[command] ?? ['cdk.out']), flag, 'a', `${flag}=b`];
+
+    expect(captureUsageError(words)).toBe(`${flag} appears twice. Pass it only once.`);
+  });
+});
+
+test('a value may start with one dash, and after "=" with two', () => {
+  expect(parseCommandLine(['check', 'cdk.out', '--ignore', '-a', '--ignore=--b'])).toMatchObject({
+    ignore: ['-a', '--b'],
+  });
+});
+
+test.each([
+  ['destroy', '--retain-resources', 'retainResources'],
+  ['continue-update-rollback', '--resources-to-skip', 'resourcesToSkip'],
+])('in %s %s=A B, B is not the stack', (command, flag, field) => {
+  const line = parseCommandLine([command, 'cdk.out', '--state', 'x', `${flag}=A`, 'B']);
+
+  expect(line).toMatchObject({ stack: undefined, [field]: ['A', 'B'] });
 });
 
 test('a list takes every argument up to the next option, and may be repeated', () => {
@@ -321,17 +352,19 @@ test('invoke reads its event from standard input or a file', () => {
   expect(parseCommandLine(['invoke', 'cdk.out', 'Demo', 'Provider', '--event', file])).toMatchObject({ event: file });
 });
 
-test.each<[readonly string[], object]>([
-  [['--help'], { command: 'help' }],
-  [['-h'], { command: 'help' }],
-  [['help'], { command: 'help' }],
-  [['deploy', '--help'], { command: 'help', of: 'deploy' }],
-  [['invoke', '-h'], { command: 'help', of: 'invoke' }],
-  [['--version'], { command: 'version' }],
-])('%j asks for the help or the version', (words, expected) => {
-  expect(parseCommandLine(words)).toEqual(expected);
+test.each<[readonly string[], string]>([
+  [['--help'], '[options] [command]'],
+  [['-h'], '[options] [command]'],
+  [['help'], '[options] [command]'],
+  [['help', 'list'], 'list [options]'],
+  [['deploy', '--help'], 'deploy [options]'],
+  [['invoke', '-h'], 'invoke [options]'],
+])('%j asks for the help', (words, usage) => {
+  const output = expect.stringContaining(`Usage: cdk-custom-resource-kit ${usage}`);
+
+  expect(parseCommandLine(words)).toEqual({ command: 'print', output });
 });
 
 test.each(['check', 'list'])('%s rejects --inspect', (command) => {
-  expect(captureUsageError([command, '--inspect', '9229'])).toMatch(/^Unknown option "--inspect"/);
+  expect(captureUsageError([command, '--inspect', '9229'])).toBe("unknown option '--inspect'");
 });

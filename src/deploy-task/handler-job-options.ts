@@ -81,7 +81,7 @@ export interface HandlerJobOptions extends LambdaFunctionJobOptions {
    * On a deployed job, this deletes the rules that it has added, which can also revoke an identical rule of the app. So
    * first deploy `RemovalPolicy.RETAIN` on each rule with the description "The job of a DeployTask". Use an aspect,
    * because they are added during synthesis. Then set this, and deploy the stack of those rules before the server's,
-   * with `--exclusively`. `docs/ready-made/database-migrations.md` has the code.
+   * with `--exclusively`. `docs/internals/deploy-task.md` has the code.
    *
    * @default false
    */

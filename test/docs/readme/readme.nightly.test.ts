@@ -18,7 +18,7 @@ const JEST = path.join(ROOT, 'node_modules', 'jest', 'bin', 'jest.js');
 const DOCUMENTS = [
   'README.md',
   ...readdirSync(path.join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.md') && !/^(reference|internals)/.test(name))
+    .filter((name) => name.endsWith('.md') && !name.startsWith('reference'))
     .map((name) => `docs/${name}`),
 ];
 const FIXTURE = readFileSync(path.join(ROOT, 'rosetta', 'default.ts-fixture'), 'utf8');
@@ -151,7 +151,7 @@ function writeCodeBlocks(document: string): void {
     if (block.language === 'mts' || (block.language === 'ts' && block.code.startsWith('//'))) {
       project.write(path.join(app, toProjectPath(parseFileName(block))), useTestPort(block.code));
     } else if (block.language === 'ts') {
-      project.write(`lib/${path.basename(document)}-${index}.ts`, wrapInFixture(FIXTURE, block.code));
+      project.write(`lib/${document.replaceAll('/', '-')}-${index}.ts`, wrapInFixture(FIXTURE, block.code));
     }
   }
 }

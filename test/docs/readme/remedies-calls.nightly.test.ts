@@ -126,7 +126,7 @@ describe('with secrets', () => {
     succeeded(await release(moved('invoices')));
 
     if (keepsFunction) {
-      succeeded(await release((stack) => runSample(stack, 'operate/moving-from-aws-cdk-lib.md', "'KeepFunction'")));
+      succeeded(await release((stack) => runSample(stack, 'internals/aws-call.md', "'KeepFunction'")));
     }
     const { events } = succeeded(await release(() => undefined));
 

@@ -8,7 +8,7 @@ import { ResourceProvider, TypedCustomResource } from '../../../src';
 import { TOKEN } from '../../local/support/scripted-cloud';
 import { aStack, getResources } from '../../src/support';
 
-const [SAMPLE = ''] = parseCodeBlocks(readPage('recipes/restored-setting.md'))
+const [SAMPLE = ''] = parseCodeBlocks(readPage('internals/runtime.md'))
   .filter(({ language }) => language === 'ts')
   .map(({ code }) => transformSync(code.replace(/^import .*/, ''), { loader: 'ts' }).code);
 const CHAIN = SAMPLE.replace('...earlier', '...earlier.slice(-1)');

@@ -17,7 +17,7 @@ import { LocalCloudFormation } from 'cdk-custom-resource-kit/local';
 type Resources = Readonly<Record<string, Resource>>;
 
 const DEPLOYED = path.join(__dirname, 'deployed');
-const PAGE = path.join(__dirname, '../../../docs/ready-made/database-migrations.md');
+const PAGE = path.join(__dirname, '../../../docs/internals/deploy-task.md');
 const RETAINED = 'retained';
 
 /** Runs the manual's sample in the task's stack. */

@@ -85,7 +85,7 @@ describe('CRLF in a job', () => {
     for (const step of [...commands, 'commit -m LF']) git(checkout, ...step.split(' '));
 
     expect(declare(cloneAsOnWindows(checkout))).toEqual(declare(aFolder({ ...HANDLER, ...SQL })));
-    expect(fs.readFileSync(path.join(ROOT, 'docs/write/bundling.md'), 'utf8')).toContain(`\n${line}\n`);
+    expect(fs.readFileSync(path.join(ROOT, 'docs/internals/packaging.md'), 'utf8')).toContain(`\n${line}\n`);
   });
 });
 

@@ -1,4 +1,4 @@
-/** Follows "Keep a deployed `ServiceToken`" of docs/providers/relay-provider.md, for a stack that moves into a `Stage`. */
+/** Follows "Relayed functions" of docs/internals/providers.md, for a stack that moves into a `Stage`. */
 import * as fs from 'fs';
 import * as path from 'path';
 import { Duration, Stack, Stage } from 'aws-cdk-lib';

@@ -15,7 +15,8 @@ import (
 	kit "github.com/cdk-custom-resource-kit/cdk-custom-resource-kit-go/customresourcekit"
 )
 
-// These tests make the mistakes of docs/start/getting-started-go.md, and follow each fix.
+// These tests make the mistakes of docs/start/getting-started-go.md and docs/internals/differences.md,
+// and follow each fix.
 
 type rule struct{ Port int }
 

@@ -73,21 +73,11 @@ export const MAX_FUNCTION_TIMEOUT_SECONDS = 1800;
 export const MIN_MEMORY = 128;
 export const MAX_MEMORY = 10_240;
 
-/** MB of `/tmp`: https://docs.aws.amazon.com/lambda/latest/api/API_EphemeralStorage.html */
-export const MIN_EPHEMERAL_STORAGE = 512;
-export const MAX_EPHEMERAL_STORAGE = 10_240;
-
 /** The total size of the environment variables. Lambda's error shows that it measures them as a JSON object. */
 export const MAX_ENVIRONMENT_BYTES = 4096;
 
-export const MAX_LAYERS = 5;
-
 /** For a function's code and layers together. */
 export const MAX_UNZIPPED_CODE_BYTES = 250 * 1024 * 1024;
-
-/** In characters: https://docs.aws.amazon.com/lambda/latest/api/API_CreateFunction.html */
-export const MAX_FUNCTION_NAME = 64;
-export const MAX_FUNCTION_DESCRIPTION = 256;
 
 // IAM: https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_iam-quotas.html
 

@@ -288,11 +288,14 @@ test.each<[string, (stack: Stack) => object]>([
   ['DB is in both', (stack) => ({ environment: { DB: 'a' }, secretArns: { DB: new Secret(stack, 'Secret') } })],
   ['connectsTo requires vpc', () => ({ connectsTo: [new ec2.Connections({ defaultPort: ec2.Port.tcp(1) })] })],
   ['which has no default port', (stack) => ({ vpc: aVpc(stack), connectsTo: [ec2.Peer.anyIpv4()] })],
-  ['vpcSubnets requires vpc', () => ({ vpcSubnets: {} })],
   ['must not contain timeout. Set it directly on the job', () => ({ functionOptions: { timeout: Duration.days(1) } })],
   ['must not contain retryAttempts, because', () => ({ functionOptions: { retryAttempts: 1 } })],
 ])('synthesis fails with "%s"', (message, createOptions) => {
   const stack = aStack();
 
   expect(() => aTask(stack, createOptions(stack))).toThrow(new RegExp(`^Stack/Task/Job: .*${message}`));
+});
+
+test('aws-cdk-lib rejects vpcSubnets without vpc', () => {
+  expect(() => aTask(aStack(), { vpcSubnets: {} })).toThrow(/vpcSubnets.* VPC/);
 });

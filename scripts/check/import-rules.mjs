@@ -15,7 +15,7 @@ const IN_LOCAL = [
   srcExcept('wire', 'contract'),
   'lambda/(runtime|responder|aws-call|deploy-task|database|s3|router)(/|$)',
 ];
-const IN_SRC = ['(^|/)\\.\\./(lambda|local|examples)(/|$)', '/advice/'];
+const IN_SRC = ['(^|/)\\.\\./(lambda|local|examples)(/|$)', '/advice/', '/provider/private/'];
 
 /** Each may import those before it. The ready-made resources and `typed` may import them all. */
 const LAYERS = ['private', 'packaging', 'provider', 'resource'];
@@ -33,7 +33,8 @@ const BESIDE_PACKAGING =
 export const IMPORT_RULES = [...limitSrc(), ...limitLambda(), ...limitLocal()];
 
 function limitSrc() {
-  const rule = 'Constructs never import the code of functions, the simulator, or the advice of packaging.';
+  const rule =
+    'Constructs never import the code of functions, the simulator, the advice of packaging, or provider/private from outside provider.';
   const order = `Imports in src point down this list: ${[...LAYERS].reverse().join(', ')}.`;
   const layers = LAYERS.map((layer, index) => {
     const above = [...LAYERS.slice(index + 1), 'aws-call', 'deploy-task', 's3', 'typed'];
@@ -47,6 +48,7 @@ function limitSrc() {
     limitPackaging('node/**/*', 'python/|advice/'),
     limitPackaging('python/**/*', 'node/|advice/'),
     limitPackaging('advice/**/*', 'shared/built-code$'),
+    limitPackaging('hash/**/*', 'node/|python/|advice/'),
     limitPackaging('node/bundle-entry', 'python/|advice/(?!node$)'),
     limitPackaging('python/bundle-python', 'node/|advice/(?!python$)'),
     forbidImports('src/wire', ['^(?!\\./)'], 'A frozen format depends only on other frozen formats.'),

@@ -6,9 +6,9 @@ import { serveRemainingResources, SINGLETON_LOGICAL_ID, takeOverRole } from './m
 import { ProviderHandler } from '../../packaging/provider-handler';
 import { setRequestSizeLimit } from '../../private/request-size';
 import { setMarkRule } from '../../private/secret-marks';
-import { getSharedProvider } from '../../provider/private/shared-provider';
 import { ResourceProvider } from '../../provider/resource-provider';
 import { SharedFunctionProps } from '../../provider/shared-functions';
+import { getSharedProvider } from '../../provider/shared-provider';
 import { KEPT_OUTPUT_TYPE } from '../../wire/aws-call';
 import { AwsCallProps } from '../aws-call-props';
 

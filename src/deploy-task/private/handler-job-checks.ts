@@ -5,7 +5,7 @@ import { toMembers } from '../../contract/values';
 import { ProviderHandler } from '../../packaging/provider-handler';
 import { checkDuration, checkIs, describeValue, misuse, spellName } from '../../private/checks';
 import { MAX_FUNCTION_TIMEOUT_SECONDS } from '../../private/quotas';
-import { checkProviderProps } from '../../provider/private/checks';
+import { checkProviderProps } from '../../provider/function/checks';
 import { HandlerJobOptions } from '../handler-job-options';
 
 /** The options of a job that go to its function as they are. */

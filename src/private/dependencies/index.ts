@@ -26,6 +26,7 @@
  * | Does a resource follow a task?         | `isDeployedAfter`            | all it reaches    | everything        |
  * | In validation, does it follow another? | `waitsInFinalOrder`          | all it reaches    | everything        |
  */
+export { findAccessResources } from './access-resources';
 export { listDependencies, listResources } from './direct-dependencies';
 export { CustomResourceDependencies, isCustomResource } from './earlier-custom-resources';
 export { DependencyGraph, isKnownOnlyAfter } from './earlier-resources';

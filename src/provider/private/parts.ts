@@ -1,8 +1,8 @@
 /** The parts of a provider that its resources depend on. */
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Dependable, DependencyGroup, IConstruct, IDependable } from 'constructs';
-import { warnOfEnvironmentOnlyValues } from './function/environment-only-values';
-import { findImplicitDependencies } from './function/implicit-dependencies';
+import { warnOfEnvironmentOnlyValues } from './environment-only-values';
+import { findImplicitDependencies } from './implicit-dependencies';
 import { whenComplete } from '../../private/when-complete';
 
 export class ProviderParts extends DependencyGroup {

@@ -2,7 +2,7 @@ import { Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { RelayProvider } from '../../../../src';
-import { checkInvocable } from '../../../../src/provider/private/function/invocable';
+import { checkInvocable } from '../../../../src/provider/function/invocable';
 import { aProvider, aStack, removeTemporaryFolders } from '../../support';
 
 afterAll(removeTemporaryFolders);

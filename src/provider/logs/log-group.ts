@@ -5,9 +5,9 @@ import * as kms from 'aws-cdk-lib/aws-kms';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { RegionInfo } from 'aws-cdk-lib/region-info';
 import { Construct } from 'constructs';
-import { CONFIGURABLE_LOG_GROUP } from '../../../private/template-graph';
-import type { SharedFunctionOptions } from '../../shared-functions';
-import { applyBlueprint } from '../blueprints';
+import { CONFIGURABLE_LOG_GROUP } from '../../private/template-graph';
+import { applyBlueprint } from '../function/blueprints';
+import type { SharedFunctionOptions } from '../shared-functions';
 
 type LogOptions = Pick<SharedFunctionOptions, 'logKey' | 'logRemovalPolicy' | 'logRetention'>;
 

@@ -2,8 +2,8 @@
 import { Duration, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
-import { SETTINGS_ID } from './provider-function';
-import { areKnownToDiffer, checkIs, misuse, spellName, spellNames } from '../../../private/checks';
+import { areKnownToDiffer, checkIs, misuse, spellName, spellNames } from '../../private/checks';
+import { SETTINGS_ID } from '../../private/template-graph';
 
 /** Lambda's default. @see https://docs.aws.amazon.com/lambda/latest/dg/configuration-timeout.html */
 const DEFAULT_LAMBDA_TIMEOUT = Duration.seconds(3);

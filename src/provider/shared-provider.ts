@@ -1,13 +1,13 @@
 /** The provider behind a ready-made resource, such as `AwsCall` or `BucketFolder`. */
 import { Stack } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
-import { listDifferences } from './same-props';
-import { checkPattern, misuse, spellName } from '../../private/checks';
-import { acceptConfiguredRuntime } from '../../private/node-runtime';
-import { NEVER, setMarkRule } from '../../private/secret-marks';
-import { ResourceProvider } from '../resource-provider';
-import { ResourceProviderProps } from '../resource-provider-props';
-import { overrideOptions, getSharedFunctionOptions, markAsShared, SharedFunctionProps } from '../shared-functions';
+import { listDifferences } from './private/same-props';
+import { ResourceProvider } from './resource-provider';
+import { ResourceProviderProps } from './resource-provider-props';
+import { overrideOptions, getSharedFunctionOptions, markAsShared, SharedFunctionProps } from './shared-functions';
+import { checkPattern, misuse, spellName } from '../private/checks';
+import { acceptConfiguredRuntime } from '../private/node-runtime';
+import { NEVER, setMarkRule } from '../private/secret-marks';
 
 /** What a class of ready-made resources decides about its function. The app can override `memorySize`. */
 export interface SharedFunction extends ResourceProviderProps {

@@ -2,9 +2,9 @@
 import { CustomResource, Duration, NestedStack, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { ProviderTransport, ResourceProvider, ResourceProviderProps, TypedCustomResource } from '../../../../src';
-import { runLifecycle } from '../../run-lifecycle';
-import { aProvider, aStack, getResources, listCreatedBefore, removeTemporaryFolders, theOne } from '../../support';
+import { ProviderTransport, ResourceProvider, ResourceProviderProps, TypedCustomResource } from '../../../src';
+import { runLifecycle } from '../run-lifecycle';
+import { aProvider, aStack, getResources, listCreatedBefore, removeTemporaryFolders, theOne } from '../support';
 
 afterAll(removeTemporaryFolders);
 

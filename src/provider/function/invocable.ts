@@ -1,10 +1,10 @@
 /** Rejects the kinds of Lambda function that cannot be invoked during a deployment. */
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
-import { findFunctionResource } from './hash';
-import { misuse, spellName } from '../../../private/checks';
-import { resolveResource } from '../../../private/template-graph';
-import { whenComplete } from '../../../private/when-complete';
+import { findFunctionResource } from '../../packaging/hash/function-hash';
+import { misuse, spellName } from '../../private/checks';
+import { resolveResource } from '../../private/template-graph';
+import { whenComplete } from '../../private/when-complete';
 
 /** Why each option of a function prevents its use, by the option's name. */
 export const NOT_INVOCABLE = {

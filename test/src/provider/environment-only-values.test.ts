@@ -6,8 +6,8 @@ import { CfnCondition, CfnParameter, Fn, Stack } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as ssm from 'aws-cdk-lib/aws-ssm';
-import { IResourceProvider, RelayProvider, TypedCustomResource } from '../../../../src';
-import { aProvider, aStack, removeTemporaryFolders } from '../../support';
+import { IResourceProvider, RelayProvider, TypedCustomResource } from '../../../src';
+import { aProvider, aStack, removeTemporaryFolders } from '../support';
 
 afterAll(removeTemporaryFolders);
 

@@ -9,8 +9,8 @@
 import { InjectionContext, PropertyInjectors } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
-import { CONTROLLED } from './function/controlled-options';
-import { NOT_INVOCABLE } from './function/invocable';
+import { CONTROLLED } from './controlled-options';
+import { NOT_INVOCABLE } from './invocable';
 import { misuse, spellName } from '../../private/checks';
 import { addNote } from '../../private/warnings';
 

@@ -2,15 +2,15 @@
 import * as path from 'path';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
-import { createPrebuiltCode } from '../../../packaging/shared/prebuilt-code';
-import { acknowledgeDefaultRuntime } from '../../../private/default-runtime';
-import { acceptConfiguredRuntime, determineNodeRuntime } from '../../../private/node-runtime';
-import { getSharedFunctionOptions } from '../../shared-functions';
-import { applyFunctionBlueprint, FUNCTION_ID, OUTSIDE_VPC } from '../blueprints';
+import { createPrebuiltCode } from '../../packaging/shared/prebuilt-code';
+import { acknowledgeDefaultRuntime } from '../../private/default-runtime';
+import { acceptConfiguredRuntime, determineNodeRuntime } from '../../private/node-runtime';
+import { applyFunctionBlueprint, FUNCTION_ID, OUTSIDE_VPC } from '../function/blueprints';
 import { noteOtherLogGroup } from '../logs/log-access';
+import { getSharedFunctionOptions } from '../shared-functions';
 
 /** Where `projen bundle` puts the code: next to lib/ (published) and src/ (tests). */
-const CODE_FOLDER = path.join(__dirname, '..', '..', '..', '..', 'assets', 'responder');
+const CODE_FOLDER = path.join(__dirname, '..', '..', '..', 'assets', 'responder');
 
 type OwnProps = Omit<lambda.FunctionProps, 'code' | 'runtime'>;
 

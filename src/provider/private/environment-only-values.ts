@@ -6,8 +6,8 @@ import { CfnCondition, CfnParameter, CfnResource, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { isServed } from './implicit-dependencies';
-import { findReferences, findResourceReferences, FoundReference } from '../../../private/template-graph';
-import { addNote, addWarning } from '../../../private/warnings';
+import { findReferences, findResourceReferences, FoundReference } from '../../private/template-graph';
+import { addNote, addWarning } from '../../private/warnings';
 
 /**
  * Reports parameters and resources that the environment refers to, but that none of the provider's resources do.

@@ -4,10 +4,10 @@
  */
 import { CfnResource } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { toMembers } from '../../../contract/values';
-import { spellName } from '../../../private/checks';
-import { mayHaveOverride, resolveKeepingReferences } from '../../../private/template-graph';
-import { addNote } from '../../../private/warnings';
+import { toMembers } from '../../contract/values';
+import { spellName } from '../../private/checks';
+import { mayHaveOverride, resolveKeepingReferences } from '../../private/template-graph';
+import { addNote } from '../../private/warnings';
 
 /** Checks the function's log group in the final template. */
 export function noteOtherLogGroup(fn: lambda.Function): void {

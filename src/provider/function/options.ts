@@ -1,33 +1,39 @@
 /** Rejects Lambda function options that this library controls, or that are props of the provider. */
+import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { CONTROLLED } from './controlled-options';
-import { misuse, spellNames } from '../../../private/checks';
-import type { ResourceProviderProps } from '../../resource-provider-props';
+import { misuse, spellNames } from '../../private/checks';
+import type { ResourceProviderProps } from '../resource-provider-props';
 
-/** The options that are props of the provider, which validates them and supplies defaults. */
-const PROPS = [
-  'applicationLogLevel',
-  'architecture',
+/** The props of a provider that go to its function as they are. */
+export const PASSED_ON = [
   'allowAllOutbound',
-  'description',
+  'architecture',
   'environment',
   'environmentEncryption',
   'ephemeralStorageSize',
+  'layers',
+  'reservedConcurrentExecutions',
+  'securityGroups',
+  'tracing',
+  'vpc',
+  'vpcSubnets',
+] as const satisfies readonly (keyof ResourceProviderProps & keyof lambda.FunctionProps)[];
+
+/** The options that are props of the provider, which validates them and supplies defaults. */
+const PROPS = [
+  ...PASSED_ON,
+  'applicationLogLevel',
+  'description',
   'functionName',
   'initialPolicy',
-  'layers',
   'logGroup',
   'logRemovalPolicy',
   'logRetention',
   'maxEventAge',
   'memorySize',
-  'reservedConcurrentExecutions',
   'role',
-  'securityGroups',
   'timeout',
-  'tracing',
-  'vpc',
-  'vpcSubnets',
 ];
 
 /** Throws for options that would have no effect, or that would break this library's guarantees. */

@@ -1,12 +1,12 @@
 /** Validates a request's time limits. CloudFormation must wait at least as long as a timeout that the app chooses. */
 import { Duration } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { hasFunction } from './copies';
-import { checkDuration, misuse, spellName } from '../../private/checks';
-import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../private/quotas';
-import { DEFAULT_SERVICE_TIMEOUT_SECONDS } from '../../wire';
-import type { RequestTimes } from '../request-times';
-import type { IResourceProvider } from '../resource-provider-ref';
+import { hasFunction } from './private/copies';
+import { checkDuration, misuse, spellName } from '../private/checks';
+import { MAX_SERVICE_TIMEOUT_SECONDS } from '../private/quotas';
+import { DEFAULT_SERVICE_TIMEOUT_SECONDS } from '../wire';
+import type { RequestTimes } from './request-times';
+import type { IResourceProvider } from './resource-provider-ref';
 
 /** Lambda's default of 3 seconds is too short for most work. A much longer timeout would be slow to reveal a hang. */
 const DEFAULT_TIMEOUT = Duration.minutes(5);

@@ -5,16 +5,16 @@ import * as kms from 'aws-cdk-lib/aws-kms';
 import * as sfn from 'aws-cdk-lib/aws-stepfunctions';
 import { IConstruct } from 'constructs';
 import { createLogGroup } from './log-group';
-import { toMembers } from '../../../contract/values';
-import { describeValue, misuse } from '../../../private/checks';
-import { resolveResource } from '../../../private/template-graph';
-import { addNote } from '../../../private/warnings';
-import { whenComplete } from '../../../private/when-complete';
-import { attachIfMutable } from '../../permissions/attach-policy';
-import { acknowledge, createWildcardStatement } from '../../permissions/permissions';
-import { usesPrecreatedRoles } from '../../permissions/stack-queries';
-import { getSharedFunctionOptions } from '../../shared-functions';
-import { destroyOnRemoval } from '../removal';
+import { toMembers } from '../../contract/values';
+import { describeValue, misuse } from '../../private/checks';
+import { destroyOnRemoval } from '../../private/removal';
+import { resolveResource } from '../../private/template-graph';
+import { addNote } from '../../private/warnings';
+import { whenComplete } from '../../private/when-complete';
+import { attachIfMutable } from '../permissions/attach-policy';
+import { acknowledge, createWildcardStatement } from '../permissions/permissions';
+import { usesPrecreatedRoles } from '../permissions/stack-queries';
+import { getSharedFunctionOptions } from '../shared-functions';
 
 /** The CDK context key. It can be set in `cdk.json`, or on an app, a stage or a stack. */
 const CONTEXT_KEY = 'cdk-custom-resource-kit:logAndTraceStateMachines';

@@ -5,7 +5,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import { RelayProvider, TypedCustomResource } from '../../../../src';
-import { FunctionHashOptions, hashFunctionCode } from '../../../../src/provider/private/function/hash';
+import { FunctionHashOptions, hashFunctionCode } from '../../../../src/packaging/hash/function-hash';
 import { aFolder, anApp, aStack, removeTemporaryFolders, theOne } from '../../support';
 
 afterAll(removeTemporaryFolders);

@@ -1,20 +1,18 @@
 /** A provider's function and its destinations. */
-import { Duration, Stack } from 'aws-cdk-lib';
-import * as ec2 from 'aws-cdk-lib/aws-ec2';
+import { Duration } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { Construct, IConstruct } from 'constructs';
-import { applyFunctionBlueprint, FUNCTION_ID, OUTSIDE_VPC } from '../blueprints';
-import { checkEnvironmentSize } from '../checks';
-import { isTraced } from './role';
-import { misuse, spellNames } from '../../../private/checks';
-import { acknowledgeDefaultRuntime } from '../../../private/default-runtime';
-import { DELIVERY_RETURN, DELIVERY_VARIABLE } from '../../../wire';
-import { ResourceProviderProps } from '../../resource-provider-props';
-import { listResponderPolicies } from '../../responder';
-import { noteOtherLogGroup } from '../logs/log-access';
+import { misuse, spellNames } from '../../private/checks';
+import { SETTINGS_ID } from '../../private/template-graph';
+import { DELIVERY_RETURN, DELIVERY_VARIABLE } from '../../wire';
+import { applyFunctionBlueprint, OUTSIDE_VPC } from '../function/blueprints';
+import { createHandlerFunction } from '../function/handler-function';
+import { PASSED_ON } from '../function/options';
+import { ResourceProviderProps } from '../resource-provider-props';
+import { listResponderPolicies } from '../responder';
 
 const DEFAULT_DESCRIPTION = 'Handles custom resources (cdk-custom-resource-kit)';
 
@@ -27,21 +25,6 @@ export interface FunctionParts {
   readonly logGroup: logs.ILogGroup;
   readonly timeout: Duration;
 }
-
-/** The props of a provider that go to its function as they are. */
-const PASSED_ON = [
-  'allowAllOutbound',
-  'architecture',
-  'environment',
-  'environmentEncryption',
-  'ephemeralStorageSize',
-  'layers',
-  'reservedConcurrentExecutions',
-  'securityGroups',
-  'tracing',
-  'vpc',
-  'vpcSubnets',
-] as const satisfies readonly (keyof ResourceProviderProps & keyof lambda.FunctionProps)[];
 
 /** Returns the props of the function that runs the handler, including those from the app's blueprint. */
 export function resolveFunctionProps(
@@ -70,41 +53,11 @@ export function resolveFunctionProps(
 }
 
 /** Creates the function that runs the handler. */
-export function createProviderFunction(scope: Construct, { tracing, ...props }: lambda.FunctionProps): lambda.Function {
-  const handlerFunction = new lambda.Function(scope, FUNCTION_ID, props);
+export function createProviderFunction(scope: Construct, props: lambda.FunctionProps): lambda.Function {
+  const handlerFunction = createHandlerFunction(scope, props);
   // In a VPC, the responder delivers the function's responses, because the VPC may have no route to Amazon S3.
   if (handlerFunction.isBoundToVpc) handlerFunction.addEnvironment(DELIVERY_VARIABLE, DELIVERY_RETURN);
-  checkEnvironmentSize(handlerFunction);
-  noteOtherLogGroup(handlerFunction);
-  acknowledgeDefaultRuntime(handlerFunction);
-  if (isTraced({ tracing })) trace(handlerFunction, tracing);
   return handlerFunction;
-}
-
-/**
- * Adds dependencies so that CloudFormation creates the policies before the function, because Lambda checks that the
- * role can access the VPC and X-Ray.
- *
- * The security groups also depend on the policies, so that CloudFormation deletes the groups first. A group can only be
- * deleted after Lambda has deleted the function's network interfaces. Lambda does that a few minutes after the function
- * leaves the VPC, and needs the policies to do it.
- *
- * @see https://github.com/aws/aws-cdk/issues/34400
- */
-export function waitForPolicies(
-  handlerFunction: lambda.Function,
-  policies: iam.Policy[],
-  responder?: lambda.IFunction,
-): void {
-  // The policies may refer to the responder, so the groups that a blueprint has also given to it cannot wait for them.
-  const own = listSecurityGroups(handlerFunction).filter(
-    (group) => Stack.of(group) === Stack.of(handlerFunction) && !listSecurityGroups(responder).includes(group),
-  );
-  for (const dependent of [handlerFunction, ...own]) dependent.node.addDependency(...policies);
-}
-
-function listSecurityGroups(fn?: lambda.IFunction): ec2.ISecurityGroup[] {
-  return fn?.isBoundToVpc ? fn.connections.securityGroups : [];
 }
 
 /** Also sets the log format to JSON, because Lambda can only filter JSON logs by level. */
@@ -114,15 +67,6 @@ function toLoggingProps(
   if (props.applicationLogLevel === undefined) return {};
   return { applicationLogLevelV2: props.applicationLogLevel, loggingFormat: lambda.LoggingFormat.JSON };
 }
-
-/** Enables tracing. The aws-cdk-lib prop would also add a policy for permissions that the role already has. */
-export function trace(handlerFunction: lambda.Function, mode: lambda.Tracing | undefined): void {
-  const resource = handlerFunction.node.defaultChild;
-  if (resource instanceof lambda.CfnFunction) resource.tracingConfig = { mode };
-}
-
-/** The ID of the construct in which aws-cdk-lib keeps a function's asynchronous settings. */
-export const SETTINGS_ID = 'EventInvokeConfig';
 
 /**
  * Configures Lambda to send a record of every invocation to the responder, and never to retry the function.

@@ -16,14 +16,14 @@ import { AssetStaging, CfnResource, Fn, Lazy, Reference, Stack, Token } from 'aw
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { hideSecrets } from './secret-placeholder';
-import { toMembers } from '../../../contract/values';
-import { excludeLibraryCode } from '../../../packaging/shared/built-code';
-import { spellName } from '../../../private/checks';
-import { findRootStack } from '../../../private/dependencies';
-import { isNoEchoParameter } from '../../../private/secret-attributes';
-import { isIntrinsic } from '../../../private/secrets';
-import { findReferencedResources, resolveKeepingReferences } from '../../../private/template-graph';
-import { addWarning } from '../../../private/warnings';
+import { toMembers } from '../../contract/values';
+import { spellName } from '../../private/checks';
+import { findRootStack } from '../../private/dependencies';
+import { isNoEchoParameter } from '../../private/secret-attributes';
+import { isIntrinsic } from '../../private/secrets';
+import { findReferencedResources, resolveKeepingReferences } from '../../private/template-graph';
+import { addWarning } from '../../private/warnings';
+import { excludeLibraryCode } from '../shared/built-code';
 
 /** Options for `hashFunctionCode`. */
 export interface FunctionHashOptions {

@@ -2,7 +2,7 @@
 import { Duration, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
-import { checkFunctionOptions } from './function/options';
+import { checkFunctionOptions } from './options';
 import { toMembers } from '../../contract/values';
 import {
   checkDuration,

@@ -71,6 +71,7 @@ function addNodeCompilation(project: awscdk.AwsCdkConstructLibrary): void {
   });
   compileNode.exec(`${TSC} -p tsconfig.node.json`);
   compileNode.exec('node --import tsx scripts/build/link-libraries.ts lib-node');
+  compileNode.exec('node --import tsx scripts/build/declarations.ts lib-node');
   // What runs in functions' processes lies beside what starts them.
   compileNode.exec(
     "node -e \"fs.cpSync('local', 'lib-node/local', { recursive: true, filter: (path) => !path.endsWith('.ts') && !path.endsWith('.md') })\"",

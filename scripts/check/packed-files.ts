@@ -1,12 +1,13 @@
 /**
  * Checks an unpacked tarball: `tsx scripts/check/packed-files.ts FOLDER`. Every bundle carries the licenses of what it
- * contains, and every import of a packed file resolves.
+ * contains, every import of a packed file resolves, and an entry point reaches every declaration file.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, join, relative } from 'node:path';
 import * as ts from 'typescript';
 import { type BundledPackage, LICENSES_FILE, locateContents } from '../build/bundled-packages';
+import { listUnreachableDeclarations } from '../build/declarations';
 
 const SCRIPT = /\.[cm]?js$/;
 
@@ -60,8 +61,13 @@ export function listProblems(root: string): string[] {
   ];
 }
 
+export function listDeclarationProblems(root: string): string[] {
+  return listUnreachableDeclarations(root, '.').map((file) => `${file} is packed, but no entry point reaches it.`);
+}
+
 if (require.main === module) {
-  const problems = listProblems(process.argv[2] ?? '');
+  const root = process.argv[2] ?? '';
+  const problems = [...listProblems(root), ...listDeclarationProblems(root)];
   for (const problem of problems) console.error(problem);
   process.exitCode = problems.length === 0 ? 0 : 1;
 }

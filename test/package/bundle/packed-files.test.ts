@@ -1,6 +1,6 @@
 /** The check of the tarball finds what it is meant to find. scripts/check/package.sh runs it on the real one. */
 import { readFileSync } from 'node:fs';
-import { listProblems } from '../../../scripts/check/packed-files';
+import { listDeclarationProblems, listProblems } from '../../../scripts/check/packed-files';
 import { listBrokenLinks } from '../../../scripts/check/packed-links';
 import { aFolder, removeTemporaryFolders } from '../../src/support';
 
@@ -32,6 +32,22 @@ test('code and types may import only packed files, Node.js and the peers', () =>
     'lib/a.js imports ./gone',
     'lib/a.js imports zod',
   ]);
+});
+
+test('an entry point must reach each declaration file, through any kind of import', () => {
+  const exports = { '.': './lib/index.js', './local': { types: './lib-node/local.d.ts', default: './lib-node/a.js' } };
+  const root = aFolder({
+    'package.json': JSON.stringify({ exports }),
+    'lib/index.js': 'require("./private");',
+    'lib/index.d.ts': 'export * from "./folder";',
+    'lib/folder/index.d.ts': 'import type { A } from "../type"; export type B = A | import("../inline").C;',
+    'lib/type.d.ts': '',
+    'lib/inline.d.ts': '',
+    'lib/private.d.ts': 'export * from "./type";',
+    'lib-node/local.d.ts': '',
+  });
+
+  expect(listDeclarationProblems(root)).toEqual(['lib/private.d.ts is packed, but no entry point reaches it.']);
 });
 
 test('a relative link must resolve in the package, and a link to the tag in the repository', () => {

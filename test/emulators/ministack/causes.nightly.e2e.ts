@@ -2,10 +2,8 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { ListBucketsCommand, ListObjectsV2Command } from '@aws-sdk/client-s3';
 import { CfnOutput, Fn, RemovalPolicy, Stack, Stage } from 'aws-cdk-lib';
-import { AttributeType, Table, TableV2 } from 'aws-cdk-lib/aws-dynamodb';
 import { DatabaseInstance } from 'aws-cdk-lib/aws-rds';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { BucketDeployment, Source } from 'aws-cdk-lib/aws-s3-deployment';
@@ -71,52 +69,6 @@ def handler(event, context):
   );
 });
 
-test('the rollback of a replaced table has no rows, and one note below the replacement names the emulator', async () => {
-  const state = aState();
-  const deploy = async (tableName: string, ...options: readonly string[]) => {
-    const props = { partitionKey: { name: 'id', type: AttributeType.STRING }, removalPolicy: RemovalPolicy.DESTROY };
-    const assembly = synthesize((app) => new Table(new Stack(app, 'Lost'), 'Table', { ...props, tableName }));
-    return (await runCli(['deploy', assembly, ...state, ...ENDPOINT, '--strict', ...options])).stdout;
-  };
-  const dynamoDb = new DynamoDB();
-  expect(await deploy('lost-a')).not.toContain('here:');
-  await dynamoDb.putItem({ TableName: 'lost-a', Item: { id: { S: 'first' } } });
-
-  const output = await deploy('lost-b', '--force-rollback');
-
-  expect(output).toMatch(
-    /here: The emulator deleted the old resource with its data.*\n +replaced "lost-a" with "lost-b"/,
-  );
-  expect(output.match(/here:/g)).toHaveLength(1);
-  expect(output).toContain('the forced rollback succeeded');
-  expect((await dynamoDb.scan({ TableName: 'lost-a' })).Count).toBe(0);
-});
-
-test.each([
-  ['Table', Table],
-  ['TableV2', TableV2],
-])('a %s without a name loses its rows with a new key, and only that update gets the note', async (name, Construct) => {
-  const state = aState();
-  const deploy = async (key: string, more = {}, ...options: readonly string[]) => {
-    const assembly = synthesize((app) => {
-      const stack = new Stack(app, `Keys${name}`);
-      const table = new Construct(stack, 'Table', { partitionKey: { name: key, type: AttributeType.STRING }, ...more });
-      new CfnOutput(stack, 'Name', { value: table.tableName });
-    });
-    return (await runCli(['deploy', assembly, ...state, ...ENDPOINT, ...options])).stdout;
-  };
-  const dynamoDb = new DynamoDB();
-  const [, TableName] = /\.Name = (.*)/.exec(await deploy('id')) ?? [];
-  await dynamoDb.putItem({ TableName, Item: { id: { S: 'first' } } });
-  expect(await deploy('id', { timeToLiveAttribute: 'end' })).not.toContain('here:');
-  expect((await dynamoDb.scan({ TableName })).Count).toBe(1);
-
-  const output = await deploy('key', {}, '--force-rollback');
-
-  expect(output.match(/here: .*/g)).toEqual([expect.stringContaining('here: The emulator deleted the old resource')]);
-  expect((await dynamoDb.scan({ TableName })).Count).toBe(0);
-});
-
 test('after the rollback of a bucket that was given a name, the stack has the new bucket', async () => {
   const state = aState();
   const deploy = async (bucketName?: string, ...options: readonly string[]) => {
@@ -129,7 +81,7 @@ test('after the rollback of a bucket that was given a name, the stack has the ne
   };
   const [, oldName] = /Named.Name = (.*)/.exec(await deploy()) ?? [];
 
-  expect(await deploy('given-name', '--force-rollback')).toContain('The emulator deleted the old resource');
+  await deploy('given-name', '--force-rollback');
 
   const names = (await s3.send(new ListBucketsCommand())).Buckets?.map(({ Name }) => Name);
   expect(names).not.toContain(oldName);

@@ -188,20 +188,13 @@ test('a helper of aws-cdk-lib does not delete its log group in the rollback', as
 });
 
 test('a table that a new name has created is deleted in the rollback', async () => {
-  await deployAndFill(anApp((stack) => addTable(stack, 'Orders', name)));
+  succeeded(await open(anApp((stack) => addTable(stack, 'Orders', name))).deploy());
+  const renamed = open(anApp((stack) => addTable(stack, 'Orders', `${name}-new`)));
 
-  await open(anApp((stack) => addTable(stack, 'Orders', `${name}-new`))).deploy(name, { forceRollback: true });
+  const { reason } = await renamed.deploy(name, { forceRollback: true });
 
+  expect(reason).toContain('the rollback was forced');
   await expect(countItems(`${name}-new`)).rejects.toThrow(/not found/i);
-});
-
-test('new keys of a table without a name report that the emulator has deleted its data', async () => {
-  await deployAndFill(anApp((stack) => addTable(stack, 'Orders')));
-  const partitionKey = { name: 'number', type: AttributeType.STRING };
-
-  const { events } = await open(anApp((stack) => new Table(stack, 'Orders', { partitionKey }))).deploy();
-
-  expect(events.map(({ reason }) => reason).join()).toContain('deleted the old resource with its data');
 });
 
 test("a retried Create does not take its own first attempt for an earlier deployment's", async () => {

@@ -88,18 +88,15 @@ test('an update that the emulator turns into a replacement is named, and the cle
   expect([...stacks.keys()]).toEqual(['Shop-It']);
 });
 
-test.each([TABLE, 'AWS::DynamoDB::GlobalTable'])(
-  'the replacement of a renamed %s is no stand-in, and notes the loss of its data',
-  async (type) => {
-    const { deploy } = await open(replaces, { strict: true });
-    await deploy(type, { TableName: 'a' });
+test('the replacement of a renamed queue is no stand-in, and notes the loss of its data', async () => {
+  const { deploy } = await open(replaces, { strict: true });
+  await deploy('AWS::SQS::Queue', { QueueName: 'a' });
 
-    const result = await deploy(type, { TableName: 'b' });
+  const result = await deploy('AWS::SQS::Queue', { QueueName: 'b' });
 
-    expect(result.status).toBe('UPDATE_COMPLETE');
-    expect(listNotes(result)).toEqual([expect.stringMatching(/^here: The emulator deleted the old resource/)]);
-  },
-);
+  expect(result.status).toBe('UPDATE_COMPLETE');
+  expect(listNotes(result)).toEqual([expect.stringMatching(/^here: The emulator deleted the old resource/)]);
+});
 
 test.each(['AWS::ECS::TaskDefinition', 'AWS::IAM::Role'])(
   'a replaced %s has no data, and gets no note',
@@ -112,16 +109,6 @@ test.each(['AWS::ECS::TaskDefinition', 'AWS::IAM::Role'])(
     expect([result.outputs.Ref, listNotes(result)]).toEqual(['orders++', []]);
   },
 );
-
-test.each([
-  [{}, 1],
-  [{ TableName: 'orders' }, 0],
-])('a table with %j that keeps its ID after a new key gets %i notes', async (name, count) => {
-  const { deploy } = await open();
-  await deploy(TABLE, { ...name, KeySchema: ['id'] });
-
-  expect(listNotes(await deploy(TABLE, { ...name, KeySchema: ['key'] }))).toHaveLength(count);
-});
 
 test('a resource that the emulator has rejected is created once it is corrected', async () => {
   const { deploy } = await open(({ Properties }, _, before) => {

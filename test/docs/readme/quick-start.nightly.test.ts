@@ -78,7 +78,7 @@ test('the stack creates its tenant, shows the output, rolls an update back, and 
   expect(ignored).toBe('local.json\nlocal.json.code/\n');
   expect(stdout).toContain(findBlock('Outputs:'));
   expect(stdout).not.toContain('warning');
-  const owner = { S: expect.stringMatching(/:stack\/AppStack\//) };
+  const owner = { S: expect.stringMatching(/-stack\/AppStack\//) };
   expect([...dynamoDb.items.values()]).toEqual([{ id: { S: 'Acme' }, seats: { N: '10' }, owner }]);
 
   await synthesize(findBlock('// lib/app-stack.ts').replace('seats: 10', 'seats: 20'));

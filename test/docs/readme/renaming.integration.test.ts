@@ -29,7 +29,7 @@ test('a hand-made thing is adopted, after a rollback', async () => {
   world.edit({ ...KEPT, role: 'admin', mark: 'Ask Ann.' });
 
   await world.rollBack(adopting);
-  expect(world.read()).toMatchObject({ role: 'reader', mark: expect.stringContaining(':stack/Shop/') });
+  expect(world.read()).toMatchObject({ role: 'reader', mark: expect.stringContaining('-stack/Shop/') });
   expect(await world.fail({ Shop })).toMatch(/has no ownership mark.* add Things.of\(resource\).adopt\(\)/);
 
   await world.deploy(adopting);

@@ -102,7 +102,7 @@ test('region, account and environment reach the functions, which the given Node.
     '--json',
   ]);
 
-  expect(records(stdout)[0]?.stackId).toMatch(/^arn:aws:cloudformation:eu-west-1:111122223333:stack\/Demo\//);
+  expect(records(stdout)[0]?.stackId).toMatch(/^arn:aws:cloudformation:eu-west-1:111122223333:\w{8}-stack\/Demo\//);
   expect(records(stdout).at(-1)).toMatchObject({ outputs: { Endpoint: 'http://a' } });
 });
 

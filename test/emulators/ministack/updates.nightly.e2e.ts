@@ -1,9 +1,12 @@
 /** Updates resources that the emulator creates for the simulator. */
+import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { CfnOutput, Fn, Stack } from 'aws-cdk-lib';
 import { UserPool } from 'aws-cdk-lib/aws-cognito';
 import { AttributeType, Table, TableV2 } from 'aws-cdk-lib/aws-dynamodb';
 import { CfnVPC, CfnVPCEndpoint } from 'aws-cdk-lib/aws-ec2';
 import { synthesize, withCloudFormation } from '../../examples/support';
+
+const dynamoDb = new DynamoDB();
 
 test('a missing attribute and an empty list are named, and the update of their resource is not', async () => {
   const declarePool = (minLength: number) =>

@@ -3,6 +3,7 @@
  * request to its provider. Of the other custom resources, only those that it depends on run.
  */
 import { NeededResources } from './needed-resources';
+import { parseOutputNames } from '../../../src/wire/declarations';
 import { AssemblyStack, readTemplate } from '../../cloudformation/assembly/cloud-assembly';
 import { InterceptedType } from '../../cloudformation/resources/registry';
 import { ResourceProvider, ResourceRequest } from '../../cloudformation/resources/resource-provider';
@@ -33,14 +34,15 @@ export class StandInStack {
 
     return {
       updatesBackFromReplacement: false,
-      create: async (request) => {
+      create: async (declared) => {
+        const request = dropDeclarations(declared);
         this.note({ request, send, topics });
         if (choose(request) === standIn) return standIn.create(request);
         return this.needed.create(real, request, this.hasSameHandler(request));
       },
       update: async (request) => choose(request).update(request),
       delete: async (request) =>
-        choose(request) === standIn ? standIn.delete(request) : this.needed.delete(real, request),
+        choose(request) === standIn ? standIn.delete(request) : this.needed.delete(real, dropDeclarations(request)),
       missingAttribute: (resource, name, stack) =>
         choose({ stack, logicalId: resource.logicalId }).missingAttribute(resource, name, stack),
     };
@@ -62,6 +64,13 @@ export class StandInStack {
     const needed = listNeeded(stack.plan?.dependencies ?? new Map(), this.logicalId);
     if (needed.has(logicalId)) this.running.add(`${stack.stackId}|${logicalId}`);
   }
+}
+
+/** With `adopt` or `movedFrom`, a handler would put the check's mark on an existing thing, and delete no new one. */
+function dropDeclarations<T extends ResourceRequest>(request: T): T {
+  const { outputs, declared } = parseOutputNames(request.properties.OutputNames);
+  if (declared.length === 0) return request;
+  return { ...request, properties: { ...request.properties, OutputNames: outputs.join(',') } };
 }
 
 function listNeeded(dependencies: Dependencies, logicalId: string): ReadonlySet<string> {

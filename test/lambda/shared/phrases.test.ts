@@ -12,6 +12,7 @@ const NEWER_PHRASES = {
   '0.9.0': ['OUTPUTS_MAY_BE_LOST'],
   '0.11.0': ['CALLING_FIND', 'HAS_NO_MARK', 'MARK_NOT_SHOWN', 'STATES_ACTUAL_VALUES'],
   '0.12.0': ['HOLDS_OBJECT', 'LACKS_PROOF', 'MAY_BE_LEFT_OVER', 'THING_NOT_SHOWN'],
+  '0.13.0': ['CREATING_MARKED'],
 };
 const newerNames = Object.values(NEWER_PHRASES).flat();
 const olderPhrases = Object.entries(phrases).filter(([name]) => !newerNames.includes(name));

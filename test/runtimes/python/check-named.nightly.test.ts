@@ -93,6 +93,17 @@ test("an app's sound handler passes every rule that applies to Python, and leave
   expect(readdirSync(folder)).toEqual([]);
 }, 240_000);
 
+test('the check deletes a marked dependency that it has created', async () => {
+  const notes = { Parent: { name: 'parent', text: 'a' }, Note: { name: 'todo', text: 'a' } };
+  const assembly = synthesizeNotes(ProviderHandler.fromPython(file), notes, { isChain: true });
+  const skipped = Object.keys(skipAllBut() ?? {}).map((rule) => `--skip=${rule}=to save time`);
+
+  const { code, stdout } = await runCli(['check', assembly, 'Shop', 'Note', ...options, ...skipped]);
+
+  expect(stdout).toContain('Parent');
+  expect([code, readdirSync(folder)]).toEqual([0, []]);
+}, 120_000);
+
 test.each([
   ['forgets the mark', 1, 'In `apply`, store `request.owner` or `request.short_owner`'],
   ['overwrites the mark', 1, 'In `apply`, keep `request.owner` or `request.short_owner`'],

@@ -33,17 +33,24 @@ export function writeNamedHandler(): string {
   return file;
 }
 
-/** @param notes the properties for each construct's ID in the stack `Shop` */
+/**
+ * @param notes the properties for each construct's ID in the stack `Shop`
+ * @param isChain whether each note depends on the one before it
+ */
 export function synthesizeNotes(
   handler: ProviderHandler,
   notes: Readonly<Record<string, Record<string, string>>>,
+  { isChain = false } = {},
 ): string {
   const app = new App();
   const stack = new Stack(app, 'Shop');
   acknowledge(stack, 'mayTakeOver');
   const provider = new ResourceProvider(stack, 'Provider', { handler });
+  let previous: TypedCustomResource | undefined;
   for (const [id, properties] of Object.entries(notes)) {
-    new TypedCustomResource(stack, id, { provider, resourceType: 'Custom::Note', properties });
+    const note = new TypedCustomResource(stack, id, { provider, resourceType: 'Custom::Note', properties });
+    if (isChain && previous) note.node.addDependency(previous);
+    previous = note;
   }
   return app.synth().directory;
 }

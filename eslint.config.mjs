@@ -41,6 +41,11 @@ const INLINE_IMPORT = {
   message: "Use an import statement, because the rules for the runtime's folders see only those.",
 };
 
+const INLINE_TYPE = {
+  selector: 'TSImportType',
+  message: 'Use an import statement, because the rule against cycles does not see this form.',
+};
+
 const ANNOTATIONS = ['addWarning', 'addWarningV2', 'addInfo', 'addInfoV2'].map((property) => ({
   property,
   message: 'Add a row to src/private/warnings.ts, and call its function.',
@@ -85,6 +90,7 @@ export default [
     },
   },
   ...IMPORT_RULES,
+  { files: ['{src,lambda,local}/**/*.ts'], rules: { 'no-restricted-syntax': ['error', OBJECT_CAST, INLINE_TYPE] } },
   { files: ['lambda/runtime/**/*.ts'], rules: { 'no-restricted-syntax': ['error', OBJECT_CAST, INLINE_IMPORT] } },
   {
     files: ['src/**/*.ts'],

@@ -26,9 +26,23 @@ function addLinter(project: awscdk.AwsCdkConstructLibrary): void {
     description: 'Lint every folder',
     steps: [{ exec: `eslint ${cache} .projenrc.ts projenrc ${FOLDERS.join(' ')}`, receiveArgs: true }],
   });
+
+  new JsonFile(project, '.oxlintrc.json', {
+    marker: false,
+    obj: {
+      plugins: ['import', 'typescript'],
+      categories: { correctness: 'off' },
+      rules: {
+        // Two files that need each other's types cannot be read or moved apart, although they would load.
+        'import/no-cycle': ['error', { ignoreTypes: false }],
+        'typescript/no-floating-promises': 'error',
+        'typescript/return-await': 'error',
+      },
+    },
+  });
   project.addTask('oxlint', {
     description: 'Check that no promise is forgotten, and that no import forms a cycle',
-    exec: `oxlint --type-aware --import-plugin -A all -D import/no-cycle -D typescript/no-floating-promises -D typescript/return-await --ignore-pattern deployed .projenrc.ts projenrc ${FOLDERS.join(' ')}`,
+    exec: `oxlint --type-aware --ignore-pattern deployed .projenrc.ts projenrc ${FOLDERS.join(' ')}`,
   });
 }
 

@@ -3,7 +3,7 @@ import * as cfn from '@aws-sdk/client-cloudformation';
 import { DeleteLogGroupCommand, paginateDescribeLogGroups } from '@aws-sdk/client-cloudwatch-logs';
 import * as s3 from '@aws-sdk/client-s3';
 import { type Account, parseRun, STACK_TYPE } from './account';
-import type { Verdict } from './session';
+import type { Verdict } from './verdict';
 import { toRecord } from '../../lambda/shared/values';
 
 export interface Leftover {

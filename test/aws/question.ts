@@ -1,7 +1,7 @@
 /** What a question is, and which verdict follows from its answer. */
 import type { Account } from './account';
 import type { ProbeStack } from './probe';
-import type { Verdict } from './session';
+import type { Verdict } from './verdict';
 
 export interface Answer {
   /** What was observed. */

@@ -5,7 +5,7 @@ import { CASES, formatVerdicts } from './acceptance/lifecycle';
 import { EXAMPLES } from './examples';
 import { formatTable } from './parts';
 import { QUESTIONS } from './questions';
-import type { Verdict } from './session';
+import type { Verdict } from './verdict';
 import { SEEN_ON_AWS } from '../../local/cloudformation/protocol/seen-on-aws';
 
 export const SEEN = path.join(__dirname, '../../local/cloudformation/protocol/seen-on-aws.ts');

@@ -12,7 +12,8 @@ import { Account, parseRun, PREFIX, useOnly } from './account';
 import { cleanUp, findLeftovers, formatCleanCommand, splitRunsByAge } from './cleanup';
 import { describeParts, selectParts } from './parts';
 import { formatPins, formatReport, SEEN } from './report';
-import { playSession, type Verdict } from './session';
+import { playSession } from './session';
+import type { Verdict } from './verdict';
 
 /** Git ignores this folder. */
 const LOGS = path.join(__dirname, 'logs');

@@ -2,16 +2,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
-import type { Verdict as CaseVerdict } from './acceptance/lifecycle';
 import type { Target } from './acceptance/synth';
 import type { Account } from './account';
 import { cleanUp, isCustomResource } from './cleanup';
 import { maskResponseUrls, saveEvidence } from './evidence';
-
-export interface Verdict extends CaseVerdict {
-  /** The answer to a question. */
-  readonly reading?: string;
-}
+import type { Verdict } from './verdict';
 
 export interface Part {
   /** Names the stack. `--skip` and `--only` take it, or the group. */

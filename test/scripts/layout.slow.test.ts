@@ -122,6 +122,29 @@ test("the order of the runtime's folders also holds for types and inline imports
   expect(lint(sources.map((source) => ['lambda/runtime/methods', source]))).toEqual([false, false, false]);
 });
 
+test.each([
+  ["import { type A } from './a';", true],
+  ["import type { A } from './a';", true],
+  ["export type { A } from './a';", true],
+  ['type A = string;', false],
+])('with %s in a file that a.ts imports, the linter finds a cycle: %s', (statement, isCycle) => {
+  const project = mkdtempSync(path.join(tmpdir(), 'cycle-'));
+  cpSync(path.join(ROOT, '.oxlintrc.json'), path.join(project, '.oxlintrc.json'));
+  writeFileSync(path.join(project, 'a.ts'), "import type { B } from './b';\nexport type A = B[];\n");
+  writeFileSync(path.join(project, 'b.ts'), `${statement}\nexport type B = string;\n`);
+
+  const oxlint = path.join(ROOT, 'node_modules/oxlint/bin/oxlint');
+  const { status, stdout } = spawnSync(process.execPath, [oxlint], { cwd: project, encoding: 'utf8' });
+
+  expect([status, stdout.includes('no-cycle')]).toEqual([isCycle ? 1 : 0, isCycle]);
+});
+
+test('an inline import of a type is rejected, because it could hide a cycle', () => {
+  const source = "export type A = import('./a').A;";
+
+  expect(lint(['src', 'lambda/s3', 'local/check'].map((folder) => [folder, source]))).toEqual([false, false, false]);
+});
+
 test('the runtime has only its entry points, and the folders whose order the linter holds', () => {
   const folders = ['define', 'request', 'update', 'methods', 'process', 'things', 'types'];
 

@@ -7,18 +7,9 @@ import { RESOURCE_CASES } from './resource-cases';
 import { SIBLING_REASON } from './synth';
 import { modelCreationSeconds } from '../../../bench/deployment/model';
 import { maskResponseUrls } from '../evidence';
+import type { Verdict } from '../verdict';
 
 export const CASES: readonly Case[] = [...RESOURCE_CASES, ...JOB_CASES];
-
-export interface Verdict {
-  readonly id: string;
-  readonly result: 'passed' | 'FAILED' | 'not run';
-  /** Why it failed, or what the emulator could not do. */
-  readonly note: string;
-  /** The duration of the first deployment, if CloudFormation itself performed it. */
-  readonly seconds?: number;
-  readonly modelledSeconds?: number;
-}
 
 /** The part of a stack that a lifecycle uses. */
 export type Deployable = Pick<

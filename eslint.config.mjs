@@ -42,7 +42,7 @@ const INLINE_IMPORT = {
 };
 
 const INLINE_TYPE = {
-  selector: 'TSImportType',
+  selector: 'TSImportType[source.value=/^\\./]',
   message: 'Use an import statement, because the rule against cycles does not see this form.',
 };
 

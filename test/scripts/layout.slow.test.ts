@@ -139,10 +139,18 @@ test.each([
   expect([status, stdout.includes('no-cycle')]).toEqual([isCycle ? 1 : 0, isCycle]);
 });
 
-test('an inline import of a type is rejected, because it could hide a cycle', () => {
-  const source = "export type A = import('./a').A;";
+test("an inline import of a file's type is rejected, because it could hide a cycle", () => {
+  const ofFile = "export type A = import('./a').A;";
+  const ofPackage = "export type A = typeof import('yaml');";
 
-  expect(lint(['src', 'lambda/s3', 'local/check'].map((folder) => [folder, source]))).toEqual([false, false, false]);
+  const allowed = lint([
+    ['src', ofFile],
+    ['lambda/s3', ofFile],
+    ['local/check', ofFile],
+    ['local', ofPackage],
+  ]);
+
+  expect(allowed).toEqual([false, false, false, true]);
 });
 
 test('the runtime has only its entry points, and the folders whose order the linter holds', () => {

@@ -14,7 +14,7 @@ const MISSING_ACTION_PATTERNS = [
 const USE_OWN_SERVER = "To send that service's calls to your own server, pass --env {variable}=URL.";
 
 /** Begins the error of a call that the emulator does not implement. */
-export const NOT_EMULATED = 'The emulator does not support';
+const NOT_EMULATED = 'The emulator does not support';
 
 /** The scripts in a function's process read these from `CUSTOM_RESOURCE_KIT_PHRASES`. */
 export const PROCESS_PHRASES = {

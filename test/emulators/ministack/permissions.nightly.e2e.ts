@@ -142,13 +142,13 @@ describe.each([
 
     expect(output).toMatch(new RegExp(`: ROLLBACK_COMPLETE, failed: .*not authorized to perform: dynamodb:${action}`));
     expect(output).not.toContain('Retrying');
-    expect(output).toContain('The emulator enforces permissions, and can be wrong');
+    expect(output).toContain('If it denies a call wrongly');
   });
 
   test('without the grant for its Delete, fails in destroy, which succeeds with the hinted option', async () => {
     const grant: Grant = (table, provider) => table.grant(provider, 'dynamodb:GetItem', 'dynamodb:PutItem');
     const stack = aTenantStack(createHandler, grant);
-    expect(await stack.run('deploy', 10)).not.toContain('can be wrong');
+    await stack.run('deploy', 10);
 
     const output = await stack.run('destroy', 10);
 
@@ -190,7 +190,7 @@ function addFunction(stack: Stack, id: string, runtime: lambda.Runtime, code: st
   return new lambda.Function(stack, id, { ...props, functionName: id, code: lambda.Code.fromInline(code) });
 }
 
-test('if a handler only logs its denial, as with cfnresponse, the hint names the action', async () => {
+test('if a handler only logs its denial, as with cfnresponse, the output names the action', async () => {
   const code = `import cfnresponse, botocore.session
 def handler(event, context):
     try:
@@ -206,7 +206,7 @@ def handler(event, context):
 
   const { stdout } = await runCli(['deploy', assembly, '--endpoint', emulator.endpoint, '--python', PYTHON]);
 
-  expect(stdout).toMatch(/^hint: The functions' logs report a denial of sqs:ListQueues[.] .* add --env /im);
+  expect(stdout).toMatch(/is not authorized to perform: sqs:ListQueues/i);
 });
 
 test('only a function with the grant can invoke another local function', async () => {

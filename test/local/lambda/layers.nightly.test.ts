@@ -105,27 +105,21 @@ test('a changed layer reaches its function, and a rollback restores the old one'
 });
 
 test.each([
-  [
-    'is not an asset',
-    withForeign,
-    `A layer is not loaded unless it is an asset of the app, so the function runs without ${FOREIGN}.`,
-  ],
+  ['is not an asset', withForeign],
   [
     'has a package that does not load here',
     withFiles({
       'nodejs/node_modules/greeting/index.js': "require('greeting-darwin-arm64');",
       'nodejs/node_modules/greeting-linux-arm64/program': '',
     }),
-    "If a layer's package was compiled for Lambda, install it",
   ],
-])("if a layer %s, the hint does not blame the asset, and the project's package fixes it", async (_, layers, hint) => {
+])('if a layer %s, the hint is to install the package, which fixes it', async (_, layers) => {
   const app = synthesize(requiring('greeting'), layers);
 
   const output = await deploy(app);
   jest.spyOn(process, 'cwd').mockReturnValue(aFolder({ 'node_modules/greeting/index.js': exporting('installed') }));
 
-  expect(output).toContain(hint);
-  expect(output).not.toContain('As in Lambda');
+  expect(output).toContain('Install a package yourself if it is in another layer, has native code');
   expect(await deploy(app)).toContain('Word = installed');
 });
 
@@ -135,7 +129,7 @@ test('a package that only the project has is missing, until it is added to a lay
   const without = await deploy(synthesize(requiring('greeting'), withFiles({ 'nodejs/other.js': '' })));
   const added = await deploy(synthesize(requiring('greeting'), withFiles(aPackage('hello'))));
 
-  expect(without).toContain('Add a missing package to the asset or a layer.');
+  expect(without).toContain('add what is missing to those');
   expect(added).toContain('Word = hello');
 });
 
@@ -148,7 +142,6 @@ test("NODE_PATH supplies a layer's folder that Lambda does not search by default
 
 describe('an ES import below /opt', () => {
   const FILE = '/opt/nodejs/greeting.js';
-  const HINT = 'Locally, an ES import below /opt needs an .mjs handler.';
   const IMPORT = `import { word } from '${FILE}'; export const handler = ${HANDLER};`;
   const LATE_IMPORT = `async () => ({ Data: { word: (await import('${FILE}')).word } })`;
   const layers = withFiles({ 'nodejs/greeting.js': exporting('hello') });
@@ -164,17 +157,16 @@ describe('an ES import below /opt', () => {
       { 'index.js': `exports.handler = ${LATE_IMPORT};` },
       { 'index.mjs': `export const handler = ${LATE_IMPORT};` },
     ],
-  ])('in %s gets the hint to use an .mjs handler, which fixes it', async (_, code, fixed) => {
+  ])('fails in %s, and works in an .mjs handler', async (_, code, fixed) => {
     const output = await deploy(synthesize(code, layers));
 
-    expect(output).toContain(HINT);
+    expect(output).toContain('Cannot find module');
     expect(await deploy(synthesize(fixed, layers))).toContain('Word = hello');
   });
 
   test('of a file that no layer has gets the hint to add it', async () => {
     const output = await deploy(synthesize(importing('/opt/nodejs/other.js'), layers));
 
-    expect(output).toContain('Add a missing package to the asset or a layer.');
-    expect(output).not.toContain(HINT);
+    expect(output).toContain('add what is missing to those');
   });
 });

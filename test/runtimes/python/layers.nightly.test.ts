@@ -119,10 +119,10 @@ test("an installed package takes the place of a layer's, if that layer has nativ
   expect(output).not.toContain('warning');
 });
 
-test('the hint names a layer that is not an asset', async () => {
+test('the module of a layer that is not an asset gets the hint to install it', async () => {
   const arn = 'arn:aws:lambda:us-east-1:111122223333:layer:tools:7';
 
-  expect(await deploy('greeting', {}, arn)).toContain(`is an asset of the app, so the function runs without ${arn}.`);
+  expect(await deploy('greeting', {}, arn)).toContain('Install a package yourself if it is in another layer');
 });
 
 test.each(['greeting', 'requests'])(

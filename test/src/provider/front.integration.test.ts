@@ -103,8 +103,8 @@ test("the front calls only the simulator, even if the run sends Lambda's other c
 });
 
 test.each([
-  [true, 'hint: The resource was deployed without a front, as before 0.12.0. Set withoutFront: true on its'],
-  [undefined, 'hint: The resource was deployed with a front. Remove withoutFront from its RelayProvider.'],
+  [true, 'here: The resource was deployed without a front. Set withoutFront: true on its'],
+  [undefined, 'here: The resource was deployed with a front. Remove withoutFront from its RelayProvider.'],
 ])(
   'a change of withoutFront from %s fails and loses nothing, and its hint leads on',
   async (deployed, hint) => {

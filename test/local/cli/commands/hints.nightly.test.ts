@@ -1,5 +1,5 @@
 /** The hints that the CLI prints when a deployment may not do what the user expects. */
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, CfnOutput, CfnResource, CustomResource, Duration, Stack } from 'aws-cdk-lib';
@@ -55,7 +55,7 @@ test('a resource that has another provider gets the prop that keeps its ServiceT
   const moved = anApp({ ServiceToken: { 'Fn::GetAtt': ['Other', 'Arn'] } });
 
   expect((await runCli(['deploy', moved, '--state', state])).stdout).toContain(
-    "hint: Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before. " +
+    "here: Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before. " +
       "Its functionName must be the name of that function, not of a Provider's onEventHandler, and unset if that function had none. ",
   );
 });
@@ -64,7 +64,7 @@ test.each([
   ['lambdaFunction', 'snsTopic'],
   ['snsTopic', 'lambdaFunction'],
 ] as const)(
-  'a switch from %s to %s gets the hint to restore the transport, which then deploys',
+  'a switch from %s to %s gets the advice to restore the transport, which then deploys',
   async (first, second) => {
     const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
     const deploy = async (transport: typeof first | typeof second, size: number) => {
@@ -80,7 +80,7 @@ test.each([
 
     const { stdout } = await deploy(second, 2);
 
-    expect(stdout).toContain("hint: A deployed resource's transport cannot change. Restore the provider's earlier");
+    expect(stdout).toContain("here: A deployed resource's transport cannot change. Restore the provider's earlier");
     expect(stdout).not.toContain('serviceTokenLogicalId');
     expect((await deploy(first, 2)).stdout).toContain('Shop: UPDATE_COMPLETE\n');
   },
@@ -91,11 +91,12 @@ test('an output that the handler did not return is named, with the fix', async (
   const Queue = { Type: 'AWS::SQS::Queue', Properties: { QueueName: { 'Fn::GetAtt': ['Thing', 'host'] } } };
 
   expect((await runCli(['deploy', anApp({}, { Queue })])).stdout).toContain(
-    'hint: Create and Update must both return host in outputs, or in Data for a plain Lambda handler, even with a RelayProvider.\n',
+    'hint: If the handler is yours, Create and Update must both return host: in outputs, or in Data for a plain ' +
+      'Lambda handler. New code alone sends no Update, so also change a property.\n',
   );
 });
 
-test("behind aws-cdk-lib's Provider, the hint for a missing attribute leads to the hidden error and to Data", async () => {
+test("behind aws-cdk-lib's Provider, the hint for a missing attribute leads to Data", async () => {
   const deploy = async (result: string, ...words: string[]) => {
     const app = new App({ outdir: mkdtempSync(join(tmpdir(), 'app-')) });
     const stack = new Stack(app, 'Shop');
@@ -112,36 +113,15 @@ test("behind aws-cdk-lib's Provider, the hint for a missing attribute leads to t
 
   const { stdout } = await deploy("{ Status: 'FAILED' }", '--logs');
 
-  expect(stdout).toMatch(/no such host[^]*hint: Create and Update must both return host in Data\. .*--logs/);
+  expect(stdout).toMatch(/no such host[^]*hint: .* must both return host: .* in Data/);
   expect(await deploy("{ Data: { host: 'a' } }")).toMatchObject({ code: 0 });
 }, 60_000);
-
-test.each([
-  ['Custom::Lookup', true],
-  ['Custom::AWS', false],
-  ['Custom::AwsCallOutput', false],
-])('the advice about a missing output of a new or an unchanged %s is printed: %s', async (Type, hasHint) => {
-  const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
-  const Lookup = { Type, Properties: { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] } } };
-  const Queue = { Type: 'AWS::SQS::Queue', Properties: { QueueName: { 'Fn::GetAtt': ['Lookup', 'KmsKeyId'] } } };
-  const deploy = async (more: Record<string, unknown>) =>
-    (await runCli(['deploy', anApp({}, more), '--state', state])).stdout;
-
-  const created = await deploy({ Lookup, Queue });
-  await deploy({ Lookup });
-  const updated = await deploy({ Lookup, Queue });
-
-  for (const output of [created, updated]) {
-    expect(output).toContain("Vendor response doesn't contain KmsKeyId");
-    expect(output.includes('must both return')).toBe(hasHint);
-  }
-});
 
 test('a missing boto3 should be installed, not bundled', async () => {
   const { stdout } = await runCli(['deploy', anApp({ Do: 'fail', Reason: "No module named 'boto3'" })]);
 
   expect(stdout).toContain('\n  pip install boto3\n');
-  expect(stdout).not.toContain('As in Lambda');
+  expect(stdout).not.toContain('only its asset');
 });
 
 test('a Python without pip is not blamed on the asset', async () => {
@@ -150,23 +130,7 @@ test('a Python without pip is not blamed on the asset', async () => {
   expect(stdout).toContain('hint: Lambda provides pip. To use it locally, run python -m ensurepip --default-pip.\n');
 });
 
-test.each(['../test/docs/readme/samples-0.10.0.md', 'recipes/restored-setting.md', 'recipes/rows-from-a-file.md'])(
-  'a new resource that fails with the ownership error of %s gets the hint about a renamed construct',
-  async (page) => {
-    const manual = readFileSync(join(__dirname, '../../../../docs', page), 'utf8');
-    const [, Reason] = /Error\((?:`|f["'])(.*(?:belong|another owner).*)[`"']\)/.exec(manual) ?? [];
-    const Properties = { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] }, Do: 'fail', Reason };
-    const renamed = anApp({}, { Renamed: { Type: 'Custom::Thing', Properties } });
-    const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
-    await runCli(['deploy', anApp(), '--state', state]);
-
-    const { stdout } = await runCli(['deploy', renamed, '--state', state]);
-
-    expect(stdout.match(/^hint: .*/gm)).toEqual([expect.stringContaining('keepLogicalIds')]);
-  },
-);
-
-test('a renamed AwsCall gets a hint only if it was rejected, or its onDelete was sent', async () => {
+test('a renamed AwsCall gets a note if it keeps its thing, and a hint if it was rejected', async () => {
   const aws = await SimulatedAws.start();
   const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
   const deploy = async (
@@ -198,13 +162,13 @@ test('a renamed AwsCall gets a hint only if it was rejected, or its onDelete was
     const kept = await deploy('Second', 'db');
     const rejected = await deploy('Third', 'db', 30);
     const [, key = '', digest] = /-c (\S+)=(\w+)/.exec(rejected) ?? [];
-    const lost = await deploy('Third', 'db', 30, { [key]: digest });
+    const confirmed = await deploy('Third', 'db', 30, { [key]: digest });
 
     expect(kept).toContain('note: onDelete was skipped, because Second');
     expect(kept).not.toContain('warning:');
     expect(kept).not.toContain('hint:');
     expect(rejected).toContain('hint: After a rename, keep the logical ID.');
-    expect(lost).toMatch(/hint: Created: Third\w+[.] Deleted: Second\w+[.] If/);
+    expect(confirmed).toContain('Shop: UPDATE_COMPLETE');
     expect(aws.actions.filter((action) => action === 'DeleteSecret')).toHaveLength(1);
   } finally {
     await aws.close();
@@ -236,24 +200,6 @@ test('the forced rollback of a rename succeeds if its Delete fails only to keep 
     await aws.close();
   }
 }, 60_000);
-
-test.each([
-  ['The emulator does not support the service ram.', true],
-  ['getaddrinfo ENOTFOUND orders.internal', true],
-  ['See the details in CloudWatch Log Stream: 2027/01/08/abc', true],
-  ['connect ECONNREFUSED 127.0.0.1:2397', false],
-  ['fetch failed', false],
-  ['"bob" already exists, and has another owner\'s mark.', false],
-  ['password authentication failed for user "postgres"', false],
-  ['database "shop" does not exist', false],
-  ["Cannot read properties of undefined (reading 'id')", false],
-  ["Runtime.UserCodeSyntaxError: SyntaxError: Unexpected token 'export'", false],
-  ['require() of ES Module /var/task/word.mjs not supported.', false],
-])('a stand-in is offered only for a failure that may be local: %s', async (Reason, isOffered) => {
-  const { stdout } = await runCli(['deploy', anApp({ Do: 'fail', Reason })]);
-
-  expect(stdout.includes('--stand-in Thing')).toBe(isOffered);
-});
 
 test('after a rollback has erased the outputs of a missing thing, the hint names that cause and its remedy', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'state-'));

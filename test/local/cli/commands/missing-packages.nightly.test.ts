@@ -190,7 +190,7 @@ test.each([
   const again = await run('deploy', app);
 
   expect(code).toBe(1);
-  expect(stdout).not.toContain('As in Lambda');
+  expect(stdout).not.toContain('only its asset');
   expect(stdout).not.toContain('There is no package');
   expect(lastHint).toContain(`\n  npm install --save-dev @aws-sdk/client-${client}\n`);
   expect(again.code).toBe(0);
@@ -220,14 +220,14 @@ describe('version 2 of the AWS SDK', () => {
 
     const { stdout, lastHint } = await run('deploy', app);
 
-    expect(stdout).not.toContain('As in Lambda');
+    expect(stdout).not.toContain('only its asset');
     expect(lastHint).toMatch(/npm install --save-dev aws-sdk\nOr pass --install-sdk.*\n$/);
   });
 
   test('is missing from the asset in a later runtime', async () => {
-    const { stdout, lastHint } = await run('deploy', synthesize(addHandler('index.js', source)));
+    const { stdout } = await run('deploy', synthesize(addHandler('index.js', source)));
 
     expect(stdout).not.toContain('npm install');
-    expect(lastHint).toContain('As in Lambda');
+    expect(stdout).toContain('only its asset');
   });
 });

@@ -98,6 +98,38 @@ describe('the hint', () => {
   });
 });
 
+describe('a function that needs a program of its layer', () => {
+  const ZipFile = `exports.handler = async ({ ResponseURL, RequestType, ResourceProperties, ...ids }) => {
+    const Status = ResourceProperties.Fails.includes(RequestType) ? 'FAILED' : 'SUCCESS';
+    const Reason = "[Errno 2] No such file or directory: '/opt/awscli/aws'";
+    const body = JSON.stringify({ ...ids, Status, Reason, PhysicalResourceId: 'upload' });
+    await fetch(ResponseURL, { method: 'PUT', body, headers: { 'content-type': '' } });
+  };`;
+  const Layers = ['arn:aws:lambda:us-east-1:111122223333:layer:cli:1'];
+  const Layered = { ...Handler, Properties: { ...Handler.Properties, Code: { ZipFile }, Layers } };
+  const failingIn = (...Fails: readonly string[]): string => aStack({ Handler: Layered, A: aThing({ Fails }) });
+
+  test('fails the deployment, which succeeds with the hinted option', async () => {
+    const app = failingIn('Create', 'Delete');
+
+    const failed = await run('deploy', app);
+
+    expect(failed).toMatchObject({ code: 1, hinted: FOR_A });
+    expect(await run('deploy', app, ...failed.hinted)).toMatchObject({ code: 0 });
+    expect(await run('destroy', app)).toMatchObject({ code: 0 });
+  });
+
+  test('fails the Delete of a deployed resource, and destroy succeeds with the hinted option', async () => {
+    const app = failingIn('Delete');
+    await run('deploy', app);
+
+    const failed = await run('destroy', app);
+
+    expect(failed).toMatchObject({ code: 1, stdout: expect.stringContaining('pass --retain-resources ID') });
+    expect(await run('destroy', app, '--retain-resources', 'A')).toMatchObject({ code: 0 });
+  });
+});
+
 describe('a stand-in', () => {
   test('is named in the output, and has whatever the template reads', async () => {
     const outputs = {

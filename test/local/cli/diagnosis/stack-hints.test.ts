@@ -46,33 +46,13 @@ test.each([
 });
 
 test.each([
-  ['removed gets a hint', [], true],
-  ['replaced gets no hint', ['UPDATE_COMPLETE' as const], false],
-])('an AwsCall that is added while another is %s', (_case, earlier, hasHint) => {
-  const call = { ...EVENT, type: 'Custom::AwsCall' };
-  const events: StackEvent[] = [
-    { ...call, logicalId: 'New', status: 'CREATE_COMPLETE', physicalId: 'New-1' },
-    ...[...earlier, 'DELETE_COMPLETE' as const].map((status) => ({ ...call, logicalId: 'Old', status })),
-  ];
+  ['getaddrinfo ENOTFOUND orders.internal', true],
+  ['role "bob" already exists', false],
+  ['Resource creation cancelled', false],
+])('a Create that fails with "%s" gets the offer of a stand-in: %s', (reason, isOffered) => {
+  const events: StackEvent[] = [{ ...EVENT, status: 'CREATE_FAILED', physicalId: 'bob', reason }];
 
-  const printed = print({ stackName: 'Demo', status: 'UPDATE_COMPLETE', failed: false, events, outputs: {} });
+  const printed = print({ stackName: 'Demo', status: 'ROLLBACK_COMPLETE', failed: true, reason, events, outputs: {} });
 
-  expect(printed.includes('To keep the thing on AWS, call Things.of(construct).keepLogicalIds')).toBe(hasHint);
-});
-
-test.each([
-  ['CREATE_FAILED', 'If you renamed the construct, call Things.of(construct).keepLogicalIds with its old path.'],
-  ['UPDATE_FAILED', "Use --logs to see the functions' logs."],
-] as const)('an update that ends with %s because the thing exists gets the hint "%s"', (status, hint) => {
-  const reason = 'role "bob" already exists';
-  const failure = { failed: true, reason, events: [{ ...EVENT, status, reason }] };
-
-  const printed = print({
-    stackName: 'Demo',
-    status: 'UPDATE_ROLLBACK_COMPLETE',
-    ...failure,
-    outputs: {},
-  });
-
-  expect(printed.split('\n')[0]).toBe(`hint: ${hint}`);
+  expect(printed.includes('hint: If Thing cannot work locally, deploy with --stand-in Thing.')).toBe(isOffered);
 });

@@ -2,7 +2,7 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { App, Stack } from 'aws-cdk-lib';
-import { ProviderHandler, ResourceProvider, TypedCustomResource } from '../../../../src';
+import { ProviderHandler, ResourceProvider, Things, TypedCustomResource } from '../../../../src';
 import { acknowledge } from '../../../support/acknowledge';
 import { writeFiles } from '../handler-file/write-files';
 
@@ -36,11 +36,12 @@ export function writeNamedHandler(): string {
 /**
  * @param notes the properties for each construct's ID in the stack `Shop`
  * @param isChain whether each note depends on the one before it
+ * @param oldPath the construct that the notes have moved from
  */
 export function synthesizeNotes(
   handler: ProviderHandler,
   notes: Readonly<Record<string, Record<string, string>>>,
-  { isChain = false } = {},
+  { isChain, oldPath }: { readonly isChain?: boolean; readonly oldPath?: string } = {},
 ): string {
   const app = new App();
   const stack = new Stack(app, 'Shop');
@@ -51,6 +52,7 @@ export function synthesizeNotes(
     const note = new TypedCustomResource(stack, id, { provider, resourceType: 'Custom::Note', properties });
     if (isChain && previous) note.node.addDependency(previous);
     previous = note;
+    if (oldPath !== undefined) Things.of(note).movedFrom({ path: oldPath });
   }
   return app.synth().directory;
 }

@@ -121,7 +121,7 @@ test('a missing package gets no verdict, and the remedy leads to one', async () 
   const deployed = await runCli(['deploy', assembly]);
   const { code, stderr } = await runCli(['check', assembly, ...FEW_RULES]);
 
-  expect(deployed.stdout).toMatch(/hint: .*not bundled.*package\.json/);
+  expect(deployed.stdout).toMatch(/hint: .*Install a package yourself .*not bundled/);
   expect(code).toBe(2);
   execSync(`${/npm install .*/.exec(stderr)?.[0]} --offline --no-audit`);
   expect(await runCli(['check', assembly, ...FEW_RULES])).toMatchObject({ code: 0 });

@@ -50,28 +50,6 @@ test('an attribute that repeats a property has its value, and follows its change
   expect(await deploy('v2')).toBe('v2|5432|b|Demo-It-SUFFIX000001-Endpoint');
 });
 
-test('the list attribute of a custom resource that lacks its layer is a list', async () => {
-  const Reason = "[Errno 2] No such file or directory: '/opt/awscli/aws'";
-  const cloud = new ScriptedCloud(() => ({ Status: 'FAILED', Reason, PhysicalResourceId: 'thing' }));
-  const Code = { ZipFile: 'x' };
-
-  const { outputs } = await cloud.deploy({
-    Resources: {
-      Provider: {
-        Type: 'AWS::Lambda::Function',
-        Properties: { Code, Handler: 'index.handler', Runtime: 'nodejs22.x', Layers: ['cli'] },
-      },
-      Upload: {
-        Type: 'Custom::Upload',
-        Properties: { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] }, Keys: ['a', 'b'] },
-      },
-    },
-    Outputs: { Keys: { Value: { 'Fn::Join': [',', { 'Fn::GetAtt': ['Upload', 'Keys'] }] } } },
-  });
-
-  expect(outputs).toEqual({ Keys: 'a,b' });
-});
-
 test('a task definition gets a new revision for every change except to its tags', async () => {
   const cloud = new ScriptedCloud();
   const deploy = async (Image: string, stage: string) => {
@@ -118,40 +96,19 @@ test("a custom resource's string attribute is not accepted as a list", async () 
   });
 });
 
-test('a custom resource whose function needs a layer is a stand-in, and its event gives the reason', async () => {
-  const Reason = "[Errno 2] No such file or directory: '/opt/awscli/aws'";
-  const failing = () => new ScriptedCloud(() => ({ Status: 'FAILED', Reason, PhysicalResourceId: 'thing' }));
-  const aProvider = (properties: object) => ({
-    Type: 'AWS::Lambda::Function',
-    Properties: {
-      FunctionName: 'provider',
-      Code: { ZipFile: '' },
-      Handler: 'index.handler',
-      Runtime: 'python3.13',
-      ...properties,
-    },
-  });
-  const template = (Provider: object) => ({
-    ...aTemplate({}, { Provider }, { DependsOn: 'Provider' }),
-    Outputs: { Arn: { Value: { 'Fn::GetAtt': ['Thing', 'Arn'] } } },
-  });
+test.each(["[Errno 2] No such file or directory: '/opt/awscli/aws'", 'spawn ENOENT /opt/bin/tool'])(
+  'a FAILED response fails the deployment, even if its function has a layer and its reason is %s',
+  async (Reason) => {
+    const cloud = new ScriptedCloud(() => ({ Status: 'FAILED', Reason, PhysicalResourceId: 'thing' }));
+    const code = { Code: { ZipFile: '' }, Handler: 'index.handler', Runtime: 'python3.13' };
+    const Properties = { ...code, FunctionName: 'provider', Layers: ['arn:layer'] };
+    const Provider = { Type: 'AWS::Lambda::Function', Properties };
 
-  expect(await failing().deploy(template(aProvider({})))).toMatchObject({
-    failed: true,
-    reason: expect.stringContaining(Reason),
-  });
-  const cloud = failing();
-  expect(await cloud.deploy(template(aProvider({ Layers: ['arn:layer'] })))).toMatchObject({
-    failed: false,
-    outputs: { Arn: 'thing-Arn' },
-  });
-  expect(
-    cloud.events.find(({ logicalId, status: reached }) => logicalId === 'Thing' && reached === 'CREATE_COMPLETE')
-      ?.reason,
-  ).toBe(
-    `here: Using a stand-in. The function needs a layer's file, and only the modules of layers are loaded locally: ${Reason}`,
-  );
-});
+    const result = await cloud.deploy(aTemplate({}, { Provider }, { DependsOn: 'Provider' }));
+
+    expect(result).toMatchObject({ failed: true, reason: expect.stringContaining(Reason) });
+  },
+);
 
 test('a wait condition without a handle is reported as a stand-in', async () => {
   const cloud = new ScriptedCloud();

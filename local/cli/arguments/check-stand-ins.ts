@@ -1,7 +1,7 @@
 /** Checks the logical IDs of `--stand-in` before the first stack is touched. */
 import { AssemblyStack, listPublishedFiles, readTemplate } from '../../cloudformation/assembly/cloud-assembly';
 import { hasHandler, STACK_TYPE } from '../../cloudformation/events/stack-event';
-import { isCustomStandIn } from '../../cloudformation/resources/chosen-stand-ins';
+import { isCustomStandIn } from '../../cloudformation/resources/custom-stand-ins';
 import { StackState } from '../../cloudformation/stack/stack-state';
 import { parseTemplate } from '../../cloudformation/template/template';
 import { UsageError } from '../usage-error';

@@ -2,7 +2,7 @@
 import { reportsConflict } from '../../../lambda/shared/conflict';
 import { hasHandler, StackEvent } from '../../cloudformation/events/stack-event';
 import { CREATION_CANCELLED } from '../../cloudformation/protocol/messages';
-import { ChosenStandInSettings } from '../../cloudformation/resources/chosen-stand-ins';
+import { ChosenStandInSettings } from '../../cloudformation/resources/custom-stand-ins';
 import { StackResult } from '../../cloudformation/stack/descriptions';
 
 export interface StandInHintOptions {

@@ -6,7 +6,7 @@
  */
 import { StackOutput, StackState } from './stack-state';
 import { isCustomResource } from '../events/stack-event';
-import { isCustomStandIn } from '../resources/chosen-stand-ins';
+import { isCustomStandIn } from '../resources/custom-stand-ins';
 import { getCondition } from '../template/conditions';
 import { listCalls, listReferences } from '../template/references';
 

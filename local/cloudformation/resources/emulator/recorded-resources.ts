@@ -7,7 +7,7 @@
  */
 import { Emulator } from './emulator';
 import { EmulatedResource } from './emulator-stack';
-import { isChosenStandIn } from '../chosen-stand-ins';
+import { isChosenStandIn } from '../custom-stand-ins';
 import { ResourceProvider } from '../resource-provider';
 
 /** A stack needs a resource, and this one creates nothing. */

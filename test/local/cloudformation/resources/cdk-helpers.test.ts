@@ -6,7 +6,8 @@ import { LogRetention, RetentionDays } from 'aws-cdk-lib/aws-logs';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { LocalCloudFormation } from '../../../../local';
 import { AssemblyFolder } from '../../../../local/cloudformation/assembly/cloud-assembly';
-import { HelperSettings, withHelperStandIns } from '../../../../local/cloudformation/resources/cdk-helpers';
+import { HelperSettings } from '../../../../local/cloudformation/resources/cdk-helpers';
+import { StandInProvider } from '../../../../local/cloudformation/resources/custom-stand-ins';
 import { Emulator } from '../../../../local/cloudformation/resources/emulator/emulator';
 import { ResourceProvider, ResourceUpdate } from '../../../../local/cloudformation/resources/resource-provider';
 import { ResourceState } from '../../../../local/cloudformation/stack/stack-state';
@@ -110,6 +111,8 @@ function aRequest(isInStack: boolean, overrides: Partial<ResourceUpdate> = {}): 
   };
 }
 
+const NO_JOBS = { findFunction: () => undefined, findDefinition: () => undefined };
+
 function aProvider(settings: HelperSettings): { readonly provider: ResourceProvider; readonly sent: string[] } {
   const sent: string[] = [];
   const send = (type: string) => async () => {
@@ -118,7 +121,7 @@ function aProvider(settings: HelperSettings): { readonly provider: ResourceProvi
   };
   const methods = { create: send('Create'), update: send('Update'), delete: send('Delete') };
   const real = { ...methods, updatesBackFromReplacement: true, missingAttribute: () => '' };
-  return { provider: withHelperStandIns(TYPE, real, settings), sent };
+  return { provider: new StandInProvider(real, { ...NO_JOBS, ...settings }), sent };
 }
 
 const anEmulator = (hasBucket: boolean): Emulator =>
@@ -167,23 +170,26 @@ test('a helper that an earlier command ran is deleted without an emulator', asyn
 });
 
 test('a BucketDeployment is skipped for a reason that also holds without a layer', async () => {
-  const provider = withHelperStandIns('Custom::CDKBucketDeployment', aProvider({}).provider, {});
+  const request = aRequest(true, {
+    type: 'Custom::CDKBucketDeployment',
+    properties: { DestinationBucketName: 'site' },
+  });
 
-  const outcome = await provider.create({ ...aRequest(true), properties: { DestinationBucketName: 'site' } });
+  const outcome = await aProvider({}).provider.create(request);
 
   expect(outcome).toMatchObject({ standIn: expect.stringContaining('because the simulator skips BucketDeployment.') });
 });
 
 test('a BucketDeployment whose stand-in has the ID of version 0.6.0 has the attributes that a later template reads', () => {
   const properties = { DestinationBucketName: 'site', DestinationBucketArn: 'arn:aws:s3:::site' };
-  const real = aProvider({}).provider;
   const resource = {
     logicalId: 'Files',
+    type: 'Custom::CDKBucketDeployment',
     physicalId: '2026/12/31/[$LATEST]82ac',
     properties,
   } as unknown as ResourceState;
 
-  const provider = withHelperStandIns('Custom::CDKBucketDeployment', real, {});
+  const { provider } = aProvider({});
 
   expect(provider.missingAttribute(resource, 'DestinationBucketArn', aRequest(true).stack)).toBe('arn:aws:s3:::site');
 });

@@ -8,7 +8,6 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 export interface Layer {
-  readonly arn: string;
   /** The folder with its content. It is undefined unless the layer is an asset of the assembly. */
   readonly folder?: string;
 }

@@ -25,7 +25,7 @@ export class LayerVersions {
     // Node.js can import any file below /opt, and Python only those of one folder. The AWS CLI's layer has thousands of
     // others, and other functions would time out while they are unpacked.
     const prefix = String(runtime).startsWith('nodejs') ? '' : 'python/';
-    return (isList(arns) ? arns.map(String) : []).map((arn) => ({ arn, folder: this.findFolder(arn, prefix) }));
+    return (isList(arns) ? arns.map(String) : []).map((arn) => ({ folder: this.findFolder(arn, prefix) }));
   }
 
   private findFolder(arn: string, prefix: string): string | undefined {

@@ -63,8 +63,8 @@ test("the project's packages take the place of layers", async () => {
 describe('with loaded layers', () => {
   const PURE = { 'nodejs/node_modules/left-pad/index.js': 'module.exports = "layer";' };
   const NATIVE = { 'nodejs/node_modules/addon/build/addon.node': '' };
-  const UNLOADED: Layer = { arn: 'foreign' };
-  const aLayer = (files: Record<string, string>): Layer => ({ arn: 'own', folder: aFunction('', {}, files).codePath });
+  const UNLOADED: Layer = {};
+  const aLayer = (files: Record<string, string>): Layer => ({ folder: aFunction('', {}, files).codePath });
   const anSdk = (version: string): Record<string, string> => ({
     'nodejs/node_modules/@aws-sdk/client-own/index.js': 'exports.name = "layer";',
     'nodejs/node_modules/@aws-sdk/client-own/package.json': JSON.stringify({ version }),

@@ -53,7 +53,7 @@ test("the function's own NODE_PATH finds folders below /opt and /var/task", asyn
   const code = "exports.handler = async () => [require('first'), require('second')];";
   const folder = aFunction('', {}, { 'tools/first.js': "module.exports = 'layer';" }).codePath;
   const environment = { NODE_PATH: '/opt/tools:/var/task/vendor' };
-  const settings = { codeVersion: 'search path', environment, listLayers: () => [{ arn: 'own', folder }] };
+  const settings = { codeVersion: 'search path', environment, listLayers: () => [{ folder }] };
 
   expect(await invoke(aFunction(code, settings, { 'vendor/second.js': "module.exports = 'code';" }))).toEqual([
     'layer',

@@ -1,4 +1,4 @@
-/** Protects the parts that must not be retained from app-wide removal policies. */
+/** Protects the parts that must be deleted, or retained, from app-wide removal policies. */
 import { AspectPriority, Aspects, CfnResource, RemovalPolicy } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 
@@ -9,6 +9,11 @@ export function destroyOnRemoval({ node: { defaultChild: resource } }: IConstruc
   // `RemovalPolicies` replaces every policy, but no override.
   resource.addOverride('DeletionPolicy', 'Delete');
   resource.addOverride('UpdateReplacePolicy', 'Delete');
+}
+
+/** `RemovalPolicies` replaces every policy, but no override. */
+export function retain(resource: CfnResource): void {
+  for (const policy of ['DeletionPolicy', 'UpdateReplacePolicy']) resource.addOverride(policy, 'Retain');
 }
 
 const POLICY_TYPES: readonly string[] = ['AWS::IAM::Policy', 'AWS::IAM::ManagedPolicy'];

@@ -7,3 +7,12 @@ export function whenComplete(construct: IConstruct, action: () => void): void {
   const aspect = { visit: (node: unknown) => (node === construct ? action() : undefined) };
   Aspects.of(construct).add(aspect, { priority: AspectPriority.READONLY });
 }
+
+/** Runs code that only reports or adds a late dependency. Only a validation follows the aspects of every stack. */
+export function duringValidation({ node }: IConstruct, action: () => void): void {
+  const validate = (): string[] => {
+    action();
+    return [];
+  };
+  node.addValidation({ validate });
+}

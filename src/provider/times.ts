@@ -21,7 +21,7 @@ const MIN_EVENT_AGE = Duration.minutes(5);
 const USUAL_RUN_SECONDS = 900;
 
 /** CloudFormation never waits longer than this for a response. */
-const LONGEST_WAIT = Duration.seconds(MAX_SERVICE_TIMEOUT_SECONDS);
+export const LONGEST_WAIT = Duration.seconds(MAX_SERVICE_TIMEOUT_SECONDS);
 
 /** A provider's time limits, with defaults applied. */
 export interface Times {
@@ -82,18 +82,19 @@ function extendServiceTimeout(functionTimeout?: Duration): Duration | undefined 
   return Duration.seconds(Math.min(DEFAULT_SERVICE_TIMEOUT_SECONDS + more, MAX_SERVICE_TIMEOUT_SECONDS));
 }
 
+/** Throws for a prop that CloudFormation would reject as a `ServiceTimeout`. */
+export function checkWait(scope: IConstruct, name: string, time: Duration | undefined): void {
+  const fix = 'CloudFormation does not allow other values.';
+  checkDuration(scope, time, { name, min: Duration.seconds(1), max: LONGEST_WAIT, fix });
+}
+
 type Timeouts = Pick<RequestTimes, 'serviceTimeout' | 'totalTimeout'>;
 
 /** Throws for a `ServiceTimeout` that CloudFormation would reject, or that is shorter than the function's timeout. */
 export function checkServiceTimeout(scope: IConstruct, props: Timeouts, functionTimeout?: Duration): void {
   const name = props.totalTimeout === undefined ? 'serviceTimeout' : 'totalTimeout';
   const time = props[name];
-  checkDuration(scope, time, {
-    name,
-    min: Duration.seconds(1),
-    max: LONGEST_WAIT,
-    fix: 'CloudFormation does not allow other values.',
-  });
+  checkWait(scope, name, time);
 
   if (time === undefined || time.isUnresolved()) return;
   if (functionTimeout === undefined || functionTimeout.isUnresolved()) return;

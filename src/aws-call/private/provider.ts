@@ -9,13 +9,12 @@ import { setMarkRule } from '../../private/secret-marks';
 import { ResourceProvider } from '../../provider/resource-provider';
 import { SharedFunctionProps } from '../../provider/shared-functions';
 import { getSharedProvider } from '../../provider/shared-provider';
+import { LONGEST_WAIT } from '../../provider/times';
 import { KEPT_OUTPUT_TYPE } from '../../wire/aws-call';
 import { AwsCallProps } from '../aws-call-props';
 
 /** Where `projen bundle` puts the handler's code: next to lib/ (published) and src/ (tests). */
 const CODE_FOLDER = path.join(__dirname, '..', '..', '..', 'assets', 'aws-call');
-
-const LONGEST_WAIT = Duration.hours(1);
 
 export interface AwsCallProviderProps
   extends SharedFunctionProps,

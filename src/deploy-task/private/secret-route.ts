@@ -13,34 +13,32 @@ import { spellName } from '../../private/checks';
 import { listResources } from '../../private/dependencies';
 import { findReferencedResources, resolveKeepingReferences } from '../../private/template-graph';
 import { addWarning } from '../../private/warnings';
+import { duringValidation } from '../../private/when-complete';
 
 const HTTPS_PORT = 443;
 
 export function warnOfUnreachableSecrets(scope: Construct, fn: lambda.Function): void {
   // Only validations run after the aspects of every stack, and the endpoint may be in any of them.
-  scope.node.addValidation({
-    validate: () => {
-      const resources = listResources([scope.node.root]);
-      if (fn.isBoundToVpc) warnOfClosedGroups(scope, fn.connections.securityGroups, resources);
+  duringValidation(scope, () => {
+    const resources = listResources([scope.node.root]);
+    if (fn.isBoundToVpc) warnOfClosedGroups(scope, fn.connections.securityGroups, resources);
 
-      const subnet = findReferencedResources(toMembers(fn.node.defaultChild).vpcConfig, fn)
-        .filter((resource) => resource instanceof ec2.CfnSubnet)
-        .find((candidate) => !hasRoute(candidate, resources) && !hasEndpoint(candidate, resources));
-      if (subnet === undefined) return [];
+    const subnet = findReferencedResources(toMembers(fn.node.defaultChild).vpcConfig, fn)
+      .filter((resource) => resource instanceof ec2.CfnSubnet)
+      .find((candidate) => !hasRoute(candidate, resources) && !hasEndpoint(candidate, resources));
+    if (subnet === undefined) return;
 
-      const endpoint = `vpc.${spellName('addInterfaceEndpoint')}`;
-      const service = 'ec2.InterfaceVpcEndpointAwsService.SECRETS_MANAGER';
-      const isPython = endpoint.includes('_');
-      const line = `${endpoint}(${isPython ? `"Secrets", service=${service}` : `'Secrets', { service: ${service} }`})`;
-      addWarning(
-        scope,
-        'secretIsUnreachable',
-        `The job cannot read its secret, because ${subnet.node.scope?.node.path} has no route to Secrets Manager. ` +
-          `Add an endpoint with ${line}, or run the job in subnets with a NAT gateway. If the route is defined outside ` +
-          'this app, acknowledge this warning.',
-      );
-      return [];
-    },
+    const endpoint = `vpc.${spellName('addInterfaceEndpoint')}`;
+    const service = 'ec2.InterfaceVpcEndpointAwsService.SECRETS_MANAGER';
+    const isPython = endpoint.includes('_');
+    const line = `${endpoint}(${isPython ? `"Secrets", service=${service}` : `'Secrets', { service: ${service} }`})`;
+    addWarning(
+      scope,
+      'secretIsUnreachable',
+      `The job cannot read its secret, because ${subnet.node.scope?.node.path} has no route to Secrets Manager. ` +
+        `Add an endpoint with ${line}, or run the job in subnets with a NAT gateway. If the route is defined outside ` +
+        'this app, acknowledge this warning.',
+    );
   });
 }
 

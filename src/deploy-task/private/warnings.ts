@@ -37,7 +37,7 @@ export interface TemplateContainer {
 }
 
 /** Returns nothing for an imported task definition. */
-export function listContainers({ node: { defaultChild: resource } }: ecs.ITaskDefinition): TemplateContainer[] {
+function listContainers({ node: { defaultChild: resource } }: ecs.ITaskDefinition): TemplateContainer[] {
   if (!(resource instanceof ecs.CfnTaskDefinition)) return [];
   const { ContainerDefinitions: containers } = toMembers(resolveKeepingReferences(resource, resource, new Map()));
   return Array.isArray(containers) ? containers : [];

@@ -8,6 +8,9 @@ import { FUNCTION_ID } from './blueprints';
 import { checkEnvironmentSize } from './checks';
 import { acknowledgeDefaultRuntime } from '../../private/default-runtime';
 import { noteOtherLogGroup } from '../logs/log-access';
+import { decrypt, sendTraces } from '../permissions/permissions';
+
+type Traced = Pick<lambda.FunctionProps, 'tracing'>;
 
 export function createHandlerFunction(scope: Construct, { tracing, ...props }: lambda.FunctionProps): lambda.Function {
   const fn = new lambda.Function(scope, FUNCTION_ID, props);
@@ -21,8 +24,12 @@ export function createHandlerFunction(scope: Construct, { tracing, ...props }: l
   return fn;
 }
 
-/** Whether the function sends traces. */
-export function isTraced({ tracing = lambda.Tracing.DISABLED }: Pick<lambda.FunctionProps, 'tracing'>): boolean {
+/** Lists the permissions that Lambda checks when it creates a function with a key or with traces. */
+export function listForOptions(keyArn: string | undefined, props: Traced): iam.PolicyStatement[] {
+  return [...(keyArn === undefined ? [] : [decrypt(keyArn)]), ...(isTraced(props) ? [sendTraces()] : [])];
+}
+
+function isTraced({ tracing = lambda.Tracing.DISABLED }: Traced): boolean {
   return tracing !== lambda.Tracing.DISABLED;
 }
 

@@ -8,17 +8,16 @@ import { toMembers } from '../../contract/values';
 import { spellName } from '../../private/checks';
 import { mayHaveOverride, resolveKeepingReferences } from '../../private/template-graph';
 import { addNote } from '../../private/warnings';
+import { duringValidation } from '../../private/when-complete';
 
 /** Checks the function's log group in the final template. */
 export function noteOtherLogGroup(fn: lambda.Function): void {
   const resource = fn.node.defaultChild;
   if (!(resource instanceof lambda.CfnFunction)) return;
-  const validate = (): string[] => {
+  duringValidation(resource, () => {
     const isChanged = hasOtherLogGroup(resource, fn.logGroup.logGroupName);
     if (isChanged) addNote(fn, 'logGroupNotChecked', describeOtherLogGroup());
-    return [];
-  };
-  resource.node.addValidation({ validate });
+  });
 }
 
 function hasOtherLogGroup(resource: lambda.CfnFunction, ownName: string): boolean {

@@ -1,8 +1,7 @@
 /** Applies the props that every ready-made resource has. */
 import { CfnCondition, Duration } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
-import { checkDuration } from '../../private/checks';
-import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../private/quotas';
+import { checkWait } from '../../provider/times';
 import { findCfnResource, TypedCustomResource } from '../../resource/typed-custom-resource';
 
 interface ResourceOptions {
@@ -13,12 +12,7 @@ interface ResourceOptions {
 /** @param scope the ready-made resource, which errors name */
 export function applyResourceOptions(scope: Construct, resource: TypedCustomResource, options: ResourceOptions): void {
   const { condition, timeout } = options;
-  checkDuration(scope, timeout, {
-    name: 'timeout',
-    min: Duration.seconds(1),
-    max: Duration.seconds(MAX_SERVICE_TIMEOUT_SECONDS),
-    fix: 'CloudFormation does not allow other values.',
-  });
+  checkWait(scope, 'timeout', timeout);
 
   const cfnResource = findCfnResource(resource);
   cfnResource.cfnOptions.condition = condition;

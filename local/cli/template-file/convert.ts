@@ -1,5 +1,5 @@
 /** Converts YAML's nodes to the values of a template. It visits each node once, and an alias shares its anchor's value. */
-import { isAlias, isMap, isNode, isScalar, isSeq, Node, Scalar, YAMLMap, YAMLSeq } from 'yaml';
+import { Alias, isAlias, isMap, isNode, isScalar, isSeq, Node, Scalar, YAMLMap, YAMLSeq } from 'yaml';
 import { findLine, ParsedFile, rejectNode } from './parse';
 import { resolveScalar } from '../../../lambda/shared/yaml-scalars';
 import { SUPPORTED_FUNCTIONS } from '../../cloudformation/template/evaluate';
@@ -9,6 +9,9 @@ import { isObject, toMembers, Value, ValueObject } from '../../cloudformation/te
 /** Includes those of `Rules`: https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-rules.html */
 const OTHER_FUNCTIONS =
   /^(Condition|Fn::(Transform|Contains|EachMemberEquals|EachMemberIn|RefAll|ValueOf|ValueOfAll))$/;
+
+/** Far beyond the 1 MB that CloudFormation allows, which leaves room for quotes, brackets and comments. */
+export const MAX_BYTES = 3 * 1024 * 1024;
 
 /** The path of a value that a repeated key overrides. No path of the template begins so. */
 const OVERRIDDEN = 'overridden';
@@ -23,26 +26,38 @@ export interface TemplateFile {
 
 /** The file, and what has been found in it so far. */
 interface Conversion extends ParsedFile {
-  readonly anchors: Map<string, Value | undefined>;
+  readonly anchors: Map<string, { readonly value: Value | undefined; readonly size: number }>;
+  /** How much the aliases repeat. The parser's `maxAliasCount` would miss those of empty lists, and of long strings. */
+  repeated: number;
   readonly lines: Map<string, number>;
   readonly warnings: string[];
 }
 
 export function convertTemplate(parsed: ParsedFile): TemplateFile {
-  const file: Conversion = { ...parsed, anchors: new Map(), lines: new Map(), warnings: [] };
+  const file: Conversion = { ...parsed, anchors: new Map(), repeated: 0, lines: new Map(), warnings: [] };
   return { template: toMembers(convertNode(file, file.root, '')), lines: file.lines, warnings: file.warnings };
 }
 
 /** @returns undefined for null */
 function convertNode(file: Conversion, node: unknown, path: string): Value | undefined {
   if (!isNode(node)) return undefined;
-  if (isAlias(node)) {
-    if (file.anchors.has(node.source)) return file.anchors.get(node.source);
-    rejectNode(file, node, `No value with the anchor &${node.source} ends before this alias. Define it earlier.`);
-  }
+  if (isAlias(node)) return resolveAlias(file, node);
+
+  const { repeated } = file;
   const value = applyTag(file, node, path);
-  if (node.anchor !== undefined) file.anchors.set(node.anchor, value);
+  const [start = 0, end = 0] = node.range ?? [];
+  if (node.anchor !== undefined) file.anchors.set(node.anchor, { value, size: end - start + file.repeated - repeated });
   return value;
+}
+
+function resolveAlias(file: Conversion, alias: Alias): Value | undefined {
+  const { value, size } =
+    file.anchors.get(alias.source) ??
+    rejectNode(file, alias, `No value with the anchor &${alias.source} ends before this alias. Define it earlier.`);
+
+  file.repeated += size;
+  if (file.repeated <= MAX_BYTES) return value;
+  return rejectNode(file, alias, 'The aliases repeat over 3 MB, and CloudFormation allows 1 MB. Remove some of them.');
 }
 
 function applyTag(file: Conversion, node: Node, path: string): Value | undefined {

@@ -6,7 +6,7 @@
 import { toRecord } from '../../shared/json';
 
 /** Documented as "1 MB". aws-cdk-lib and cfn-lint use this number. */
-export const MAX_TEMPLATE_BYTES = 1_000_000;
+const MAX_TEMPLATE_BYTES = 1_000_000;
 
 const MAX_RESOURCES = 500;
 

@@ -163,18 +163,24 @@ test('any number of values may have unindented lines', () => {
 });
 
 test.each<[string, (text: string) => string]>([
-  ['values', (text) => `[&a ${text}${', *a'.repeat(99)}]`],
-  ['keys', (text) => `[&a { ${text}: a }${', *a'.repeat(99)}]`],
-  ['a template without aliases', (text) => text.repeat(100)],
-])('the limit of 1 MB counts the bytes of %s', (_, repeat) => {
-  expect(readValue(repeat('e'.repeat(9_900)))).toBeDefined();
-  expect(() => readValue(repeat('é'.repeat(10_000)))).toThrow(/^Line 2: The template exceeds/);
+  ['values', (text) => `[&a ${text}${', *a'.repeat(400)}]`],
+  ['keys', (text) => `[&a { ${text}: a }${', *a'.repeat(400)}]`],
+  ['merged mappings', (text) => `[&a { b: ${text} }${', { <<: *a }'.repeat(400)}]`],
+])('aliases may not repeat megabytes of %s', (_, repeat) => {
+  expect(readValue(repeat('e'.repeat(2_400)))).toHaveLength(401);
+  expect(() => readValue(repeat('e'.repeat(10_000)))).toThrow(/^Line 2: The aliases repeat over 3 MB/);
 });
 
-test('aliases that expand beyond the size of a template are rejected', () => {
-  const levels = Array.from({ length: 30 }, (_, level) => `&a${level + 1} [*a${level}, *a${level}]`);
+test.each(['a', '[]', '{}', ''])('aliases that repeat %j exponentially are rejected', (first) => {
+  const levels = Array.from({ length: 60 }, (_, level) => `&a${level + 1} { b: *a${level}, c: *a${level} }`);
 
-  expect(() => readValue(`[&a0 a, ${levels.join(', ')}]`)).toThrow(/^Line 2: The template exceeds/);
+  expect(() => readValue(`[{ b: &a0 ${first} }, ${levels.join(', ')}]`)).toThrow(/^Line 2: The aliases repeat/);
+});
+
+test('a template may have thousands of aliases, also of values with aliases', () => {
+  const values = readValue(`[&tag { Key: team }, &tags [*tag, *tag]${', *tags'.repeat(5000)}]`);
+
+  expect(values).toHaveLength(5002);
 });
 
 test('a file with over 3 MB besides white space is rejected before its syntax error is found', () => {

@@ -114,8 +114,8 @@ test.each([
     const skips = Object.keys(skipAllBut() ?? {}).flatMap((rule) => ['--skip', `${rule}=to save time`]);
     const words = ['check', file, '--python', PYTHON, ...skips];
 
-    const { code, stderr } = await runCli(words);
-    const [, variable] = /--env (\w+)=FOLDER, with the absolute path.* pip/.exec(stderr) ?? [];
+    const { code, stdout } = await runCli(words);
+    const [, variable] = /--env (PYTHONPATH)=FOLDER.* absolute path[^]* pip/.exec(stdout) ?? [];
 
     expect(code).toBe(2);
     expect(await runCli([...words, '--env', `${variable}=${join(dirname(file), 'layer')}`])).toMatchObject({ code: 0 });

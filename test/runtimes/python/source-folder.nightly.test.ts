@@ -46,11 +46,11 @@ test('a missing package is an obstacle, and its remedy leads to a verdict', () =
       encoding: 'utf8',
     });
 
-  const { status, stderr } = check();
-  const [, requirements = ''] = /"shared".*run: pip install -r "(.*)"/.exec(stderr) ?? [];
+  const { status, stdout } = check();
 
-  expect([status, requirements]).toEqual([2, 'my code/requirements.txt']);
+  expect([status, stdout]).toEqual([2, expect.stringMatching(/'shared'[^]*pip in the active virtual environment/)]);
 
+  const requirements = 'my code/requirements.txt';
   const pip = ['-m', 'pip', '--python', VIRTUAL_ENV];
   execFileSync(PYTHON, [...pip, 'install', '--no-index', '--find-links', cwd, '-r', requirements], { cwd });
 

@@ -389,7 +389,7 @@ test.each([
 
   const without = await runCli(check);
 
-  expect(without).toMatchObject({ code: 2, stderr: expect.stringContaining('pass --install-sdk') });
+  expect(without).toMatchObject({ code: 2, stdout: expect.stringContaining('pass --install-sdk') });
   expect(await runCli([...check, '--install-sdk'])).toMatchObject({ code: 0 });
 });
 

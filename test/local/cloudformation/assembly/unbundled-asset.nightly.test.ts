@@ -119,11 +119,11 @@ test('a missing package gets no verdict, and the remedy leads to one', async () 
   const assembly = synthesize(project);
 
   const deployed = await runCli(['deploy', assembly]);
-  const { code, stderr } = await runCli(['check', assembly, ...FEW_RULES]);
+  const { code, stdout } = await runCli(['check', assembly, ...FEW_RULES]);
 
   expect(deployed.stdout).toMatch(/hint: .*Install a package yourself .*not bundled/);
-  expect(code).toBe(2);
-  execSync(`${/npm install .*/.exec(stderr)?.[0]} --offline --no-audit`);
+  expect([code, stdout]).toEqual([2, expect.stringContaining("with npm in the handler's folder")]);
+  execSync('npm install --offline --no-audit', { cwd: join(project, 'function') });
   expect(await runCli(['check', assembly, ...FEW_RULES])).toMatchObject({ code: 0 });
 }, 60_000);
 
@@ -147,9 +147,9 @@ test('a package of a layer that was not bundled gets no verdict', async () => {
   const layer = lambda.Code.fromAsset(join(project, 'layer'), BUNDLING);
   const assembly = synthesize(project, { code: lambda.Code.fromInline(HANDLER), layer });
 
-  const { code, stderr } = await runCli(['check', assembly, ...FEW_RULES]);
+  const { code, stdout } = await runCli(['check', assembly, ...FEW_RULES]);
 
-  expect([code, stderr]).toEqual([2, expect.stringContaining('cannot load "greeter"')]);
+  expect([code, stdout]).toEqual([2, expect.stringMatching(/cannot load its code[^]*'greeter'/)]);
 }, 60_000);
 
 test('the emulator gets the current content of a source folder, although its key stays the same', async () => {

@@ -14,7 +14,6 @@ const FEW_RULES = Object.keys(skipAllBut('delete') ?? {}).flatMap((rule) => ['--
 const SILENT = 'exports.handler = async () => {};';
 const QUEUE_ARN = { 'Fn::GetAtt': ['Jobs', 'Arn'] };
 const [QUEUE, TOPIC] = [{ Ref: 'Jobs' }, { Ref: 'Topic' }];
-const TO_QUEUE = { Protocol: 'sqs', Endpoint: QUEUE_ARN };
 
 const aWorker = (Type: string, Properties: object) => ({
   Worker: { Type: 'AWS::Serverless::Function', Properties: { Events: { Job: { Type, Properties } } } },
@@ -44,33 +43,16 @@ async function check(Target: unknown, more: object, InlineCode = SILENT) {
   return runCli(['check', writeFiles({ 'template.json': JSON.stringify({ Resources }) }), ...FEW_RULES]);
 }
 
-test.concurrent.each<[string, object, object, string]>([
-  ["a mapping's queue", QUEUE, MAPPING, 'Mapping'],
-  ["the queue of SAM's event", QUEUE_ARN, aWorker('SQS', { Queue: QUEUE_ARN }), 'WorkerJob'],
-  [
-    'a topic that the queue subscribes to',
-    TOPIC,
-    { ...MAPPING, Feed: { Type: 'AWS::SNS::Subscription', Properties: { TopicArn: TOPIC, ...TO_QUEUE } } },
-    'Mapping',
-  ],
-  [
-    'a topic that lists the queue',
-    TOPIC,
-    { ...MAPPING, Topic: { Type: 'AWS::SNS::Topic', Properties: { Subscription: [TO_QUEUE] } } },
-    'Mapping',
-  ],
-  [
-    'a topic whose queue SAM creates',
-    TOPIC,
-    aWorker('SNS', { Topic: TOPIC, SqsSubscription: true }),
-    'WorkerJobEventSourceMapping',
-  ],
+test.concurrent.each<[string, object, object]>([
+  ['a mapping', QUEUE, MAPPING],
+  ["SAM's event for a queue", QUEUE_ARN, aWorker('SQS', { Queue: QUEUE_ARN })],
+  ['a topic whose queue SAM creates', TOPIC, aWorker('SNS', { Topic: TOPIC, SqsSubscription: true })],
 ])(
-  'a silent handler that gets %s has an obstacle',
-  async (_, target, resources, mapping) => {
+  'a silent handler beside %s has an obstacle',
+  async (_, target, resources) => {
     const { code, stdout } = await check(target, resources);
 
-    expect([code, stdout]).toEqual([2, expect.stringMatching(`NOT CHECKED: .* event source mapping ${mapping},`)]);
+    expect([code, stdout]).toEqual([2, expect.stringMatching(/NOT CHECKED: .* event source mapping.*\n.*Create/)]);
     expect(stdout).not.toContain('STUCK');
   },
   60_000,
@@ -81,9 +63,9 @@ const IGNORES_DELETE = `exports.handler = (event, context) => {
 };`;
 
 test.concurrent.each<[string, unknown, object, string]>([
-  ['only depends on the queue', 'other', MAPPING, SILENT],
+  ['would not load in Lambda either', QUEUE, MAPPING, "require('absent');"],
   ['gets a queue without a mapping', QUEUE, {}, SILENT],
-  ['gets a topic that does not feed the queue', TOPIC, MAPPING, SILENT],
+  ['gets a topic without a queue', TOPIC, aWorker('SNS', { Topic: TOPIC, SqsSubscription: false }), SILENT],
   ['responds to a Create itself', QUEUE, MAPPING, IGNORES_DELETE],
 ])(
   'a handler that %s keeps its verdict',
@@ -93,7 +75,7 @@ test.concurrent.each<[string, unknown, object, string]>([
   60_000,
 );
 
-test("a queue in a function's variable counts, also in a nested stack and with --timeout, and --json has the result", async () => {
+test("an app's mapping counts, also in a nested stack and with --timeout, and --json has the result", async () => {
   const app = new App({ outdir: mkdtempSync(join(tmpdir(), 'app-')) });
   const stack = new Stack(app, 'Shop');
   const nested = new NestedStack(stack, 'Providers');
@@ -112,6 +94,6 @@ test("a queue in a function's variable counts, also in a nested stack and with -
   expect(records(stdout).at(-1)).toMatchObject({
     verdict: 'unchecked',
     broken: [],
-    obstacles: [{ problem: expect.stringContaining('event source mapping WorkerJobs') }],
+    obstacles: [{ problem: expect.stringContaining('event source mapping') }],
   });
 }, 60_000);

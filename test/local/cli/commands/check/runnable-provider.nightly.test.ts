@@ -82,7 +82,7 @@ test('a missing Python is a usage error', async () => {
 test.each<[string, object, number, RegExp]>([
   ['@aws-sdk/client-absent', {}, 2, /npm install --save-dev @aws-sdk\/client-absent/],
   ['aws-sdk', { Runtime: 'nodejs16.x' }, 2, /--install-sdk, or run: npm install --save-dev aws-sdk$/m],
-  ['from-a-layer', { Layers: ['layer'] }, 2, /Layers are not loaded/],
+  ['from-a-layer', { Layers: ['layer'] }, 2, /NOT CHECKED[^]*'from-a-layer'/],
   ['@smithy/absent', {}, 1, /Broken rule "create"/],
   ['aws-sdk', {}, 1, /Broken rule "create"/],
 ])('a function that lacks %s with %j exits with %d, by whether Lambda has it', async (name, more, expected, text) => {
@@ -95,7 +95,7 @@ test.each<[string, object, number, RegExp]>([
 
 test.each([
   ['index.js', 1, /Broken rule "create"/],
-  ['addon.node', 2, /If it is in a layer, it may work only in Lambda/],
+  ['addon.node', 2, /NOT CHECKED[^]*'absent'/],
 ])('a function that lacks a package, and whose loaded layer has %s, exits with %d', async (file, expected, text) => {
   const layer = dirname(writeFiles({ 'a.txt': '', [`nodejs/node_modules/tools/${file}`]: '' }));
   const Resources = {
@@ -152,12 +152,15 @@ test('a handler that asks the local Lambda for an unknown function without --end
   expect([result.code, result.stdout]).toEqual([2, expect.stringContaining('Pass --endpoint URL')]);
 });
 
-test('a handler file that lacks a package behind a Provider is a usage error', async () => {
+test('a handler file that lacks a package behind a Provider has no verdict', async () => {
   const file = writeFiles({ 'index.js': "require('absent'); exports.onEvent = async () => ({});" });
 
   const result = await runCli(['check', file, ...FEW_RULES]);
 
-  expect([result.code, result.stderr]).toEqual([2, expect.stringMatching(/cannot load "absent".*install its/)]);
+  expect([result.code, result.stdout]).toEqual([
+    2,
+    expect.stringMatching(/cannot load its code[^]*'absent'[^]*Install/),
+  ]);
 });
 
 describe("a handler that loads a module of the project's own layer", () => {
@@ -179,8 +182,8 @@ describe("a handler that loads a module of the project's own layer", () => {
   ])('in %s passes with the variable that the error names before npm', async (name, source) => {
     const { file, modules } = writeHandler(name, source);
 
-    const { code, stderr } = await check(file);
-    const [, variable] = /--env (\w+)=FOLDER, with the absolute path.* npm/.exec(stderr) ?? [];
+    const { code, stdout } = await check(file);
+    const [, variable] = /--env (\w+)=FOLDER, with an absolute path[^]* npm/.exec(stdout) ?? [];
 
     expect(code).toBe(2);
     expect(await check(file, '--env', `${variable}=${modules}`)).toMatchObject({ code: 0 });
@@ -197,7 +200,7 @@ describe("a handler that loads a module of the project's own layer", () => {
     const results = [await check(writeHandler('index.js', ZipFile).file, '--style', 'sns'), await check(template.file)];
 
     for (const result of results) {
-      expect(result).toMatchObject({ code: 2, stderr: expect.stringContaining('NODE_PATH') });
+      expect(result).toMatchObject({ code: 2, stdout: expect.stringContaining('NODE_PATH') });
     }
   });
 
@@ -206,7 +209,7 @@ describe("a handler that loads a module of the project's own layer", () => {
 
     expect(await check(file)).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining('copy it into the node_modules'),
+      stdout: expect.stringContaining('copy its module into the node_modules'),
     });
     cpSync(modules, join(dirname(file), 'node_modules'), { recursive: true });
     expect(await check(file)).toMatchObject({ code: 0 });
@@ -216,7 +219,7 @@ describe("a handler that loads a module of the project's own layer", () => {
     const source = `require("/opt/nodejs/node_modules/logger"); ${RESPOND}`;
     const { file, layer } = writeHandler('index.js', source);
 
-    expect(await check(file)).toMatchObject({ code: 2, stderr: expect.stringContaining('replace /opt with') });
+    expect(await check(file)).toMatchObject({ code: 2, stdout: expect.stringContaining('replace /opt with') });
     writeFileSync(file, source.replace('/opt', layer));
     expect(await check(file)).toMatchObject({ code: 0 });
   });

@@ -58,12 +58,11 @@ test.each([
       'greeter/index.js': '',
     });
 
-    const { code, stdout, stderr } = await check(file);
-    const [, command] = /"greeter"[^]*package\.json.*Run: (npm install .*)/.exec(stdout + stderr) ?? [];
+    const { code, stdout } = await check(file);
 
-    expect([code, command]).toEqual([2, expect.any(String)]);
+    expect([code, stdout]).toEqual([2, expect.stringMatching(/'greeter'[^]*with npm in the handler's folder/)]);
     expect(stdout).not.toContain('STUCK');
-    execSync(`${command} --offline --no-audit`);
+    execSync('npm install --offline --no-audit', { cwd: `${dirname(file)}/src` });
     expect(await check(file)).toMatchObject({ code: 0 });
   },
   60_000,

@@ -52,9 +52,11 @@ export interface Success extends Pick<ResourceState, 'takenOver'> {
   readonly standIn?: string;
   /** What has happened differently than on AWS. The event reports this, but the resource never fails for it. */
   readonly note?: string;
+  /** The CLI's `check` has created the thing for itself, so no policy retains it. */
+  readonly isTemporary?: boolean;
 }
 
-export interface Failure extends Pick<ResourceState, 'takenOver'> {
+export interface Failure extends Pick<Success, 'takenOver' | 'isTemporary'> {
   readonly ok: false;
   readonly reason: string;
   /** The ID for a Delete or a later Update. It is absent if nothing was created, or if the ID did not change. */

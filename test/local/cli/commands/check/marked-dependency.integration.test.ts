@@ -64,11 +64,6 @@ jest.setTimeout(120_000);
 test.each<[string, () => unknown, Variation]>([
   ["has the mark of the app's stack", async () => deploy(synthesize()), {}],
   ["has another stack's mark", async () => deploy(synthesize({ stackName: 'Other' })), {}],
-  [
-    'an earlier check has retained',
-    async () => runCli(listWords(synthesize({ removalPolicy: RemovalPolicy.RETAIN }))),
-    {},
-  ],
   ['has no mark', writeUnmarked, {}],
   ['has no mark, and that the app adopts', writeUnmarked, { adopts: true }],
 ])('an existing thing that %s stays as it is, also after Ctrl+C', async (_, createThing, variation) => {
@@ -82,15 +77,18 @@ test.each<[string, () => unknown, Variation]>([
   expect(readParent()).toBe(before);
 });
 
-test('a thing that the check has created is deleted, so the app deploys', async () => {
-  const app = synthesize();
+test.each([RemovalPolicy.DESTROY, RemovalPolicy.RETAIN])(
+  'with %s, a thing that the check has created is deleted, so the app deploys',
+  async (removalPolicy) => {
+    const app = synthesize({ removalPolicy });
 
-  const { code, stderr } = await runCli(listWords(app));
+    const { code, stderr } = await runCli(listWords(app));
 
-  expect([code, readdirSync(folder)]).toEqual([0, []]);
-  expect(stderr).not.toContain('warning');
-  expect(await deploy(app)).toMatchObject({ code: 0 });
-});
+    expect([code, readdirSync(folder)]).toEqual([0, []]);
+    expect(stderr).not.toContain('warning');
+    expect(await deploy(app)).toMatchObject({ code: 0 });
+  },
+);
 
 test('a thing that the check is creating at Ctrl+C is deleted', async () => {
   const { code, stdout } = await interrupt(synthesize());
@@ -104,17 +102,6 @@ test('a dependency without marks gets no Delete, although one beside it does', a
 
   expect(stderr).toMatch(/Twin .* got no Delete/);
   expect(readdirSync(folder)).toEqual([]);
-});
-
-test('a retained thing stays, and the app deploys once it is deleted as the warning advises', async () => {
-  const app = synthesize({ removalPolicy: RemovalPolicy.RETAIN });
-
-  const { code, stderr } = await runCli(listWords(app));
-
-  expect([code, readdirSync(folder)]).toEqual([0, ['parent']]);
-  expect(stderr).toMatch(/Parent.* was not deleted, because it is retained.* Delete its thing "parent" manually/);
-  rmSync(join(folder, 'parent'));
-  expect(await deploy(app)).toMatchObject({ code: 0 });
 });
 
 test('a thing that another owner marks during the check stays, with a warning', async () => {

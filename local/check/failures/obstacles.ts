@@ -13,7 +13,6 @@
  * rule, whatever has caused it.
  */
 import { findEmulatorGap } from './reasons';
-import { reportsConflict } from '../../../lambda/shared/conflict';
 import { findMissingPackage, listInstallCommands } from '../../lambda/runtimes/missing-packages';
 import { PROCESS_PHRASES } from '../../shared/phrases';
 import { Inconclusive } from '../model/rule-book';
@@ -117,11 +116,7 @@ function describePackageGap(name: string): MissingPrerequisite {
 
 export function findMissing(reason: string): MissingPrerequisite | undefined {
   if (NOT_RUNNING.test(reason)) return UNREACHABLE;
-  return isNotFound(reason) ? MISSING : undefined;
-}
-
-export function isNotFound(reason: string): boolean {
-  return NOT_FOUND.test(reason);
+  return NOT_FOUND.test(reason) ? MISSING : undefined;
 }
 
 export function isUnavailable(reason: string): boolean {
@@ -137,11 +132,6 @@ export function toServiceWords(reason: string, examples: readonly Example[]): st
   const misleading = listScalars(examples.map(({ properties }) => properties)).filter(([, value]) => isOutage(value));
   // boto3 names the call in each error.
   return misleading.reduce((rest, [, value]) => rest.replaceAll(value, ''), reason.replace(/calling the \w+/g, ''));
-}
-
-/** Without visibility, only these words show that a Delete has succeeded and left the thing. */
-export function isNameTaken(reason: string): boolean {
-  return reportsConflict(reason);
 }
 
 /** Whether the test service has stopped, so that no further scenario could be judged. */

@@ -13,7 +13,8 @@
  */
 import { FailedRequest, CheckContext } from './context';
 import { play } from './scenario';
-import { Blocked, isNameTaken, isOutage, isUnavailable, STOPPED, toServiceWords } from '../failures/obstacles';
+import { reportsConflict } from '../../../lambda/shared/conflict';
+import { Blocked, isOutage, isUnavailable, STOPPED, toServiceWords } from '../failures/obstacles';
 import { Example } from '../model/subject';
 
 /**
@@ -38,7 +39,7 @@ export async function playControl(
   const deletes = failed.filter(({ method }) => method === 'Delete');
   const outage = [...controls.values()].find(({ words }) => isOutage(words));
   const isTaken = ([example, { words }]: [Example, FailedRequest]): boolean =>
-    isNameTaken(words) || (context.unclean.has(example) && deletes.every((request) => request.words !== words));
+    reportsConflict(words) || (context.unclean.has(example) && deletes.every((request) => request.words !== words));
   if (controls.size === 0 || (outage === undefined && [...controls].every(isTaken))) return undefined;
 
   const [control] = controls.values();

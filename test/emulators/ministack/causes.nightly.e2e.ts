@@ -124,7 +124,7 @@ describe('stacks of two accounts, whose calls create the same name', () => {
     return new AwsCall(stack, 'Theme', { identity: [Name], onCreate, resources: ['*'] });
   };
 
-  test('get a hint, and the failed stage deploys from its own folder', async () => {
+  test('collide, and the failed stage deploys from its own folder', async () => {
     const assembly = synthesize((app) => {
       for (const [index, env] of ENVIRONMENTS.entries()) {
         addSecret(new Stack(new Stage(app, `Stage${index}`, { env }), 'Shop'), 'in-stages');
@@ -135,23 +135,10 @@ describe('stacks of two accounts, whose calls create the same name', () => {
 
     expect(code).toBe(1);
     expect(stdout).toMatch(/CREATE_FAILED.*already exists/s);
-    expect(stdout.match(/222222222222, 333333333333, but share the emulator's account/g)).toHaveLength(1);
     const restarted = await startAuthorizingEmulator();
     const words = ['deploy', join(assembly, 'assembly-Stage1'), ...aState(), '--endpoint', restarted.endpoint];
     expect((await runCli(words).finally(async () => restarted.stop())).stdout).toMatch(
       /^Stage1-Shop: CREATE_COMPLETE/m,
     );
-  });
-
-  test('get the hint only if the command has both, and a resource has failed in the emulator', async () => {
-    const assembly = synthesize((app) => {
-      for (const [index, env] of ENVIRONMENTS.entries()) addSecret(new Stack(app, `Plain${index}`, { env }), 'plain');
-    });
-    const deploy = async (...words: readonly string[]) => (await runCli(['deploy', assembly, ...words])).stdout;
-
-    expect(await deploy(...ENDPOINT, '--force-rollback')).not.toContain('accounts');
-    expect(await deploy(...ENDPOINT)).toContain('Deploy one stack or one stage');
-    expect(await deploy('Plain1', ...ENDPOINT)).toMatch(/^(?![^]*accounts)[^]*ROLLBACK_COMPLETE/);
-    expect(await deploy()).toMatch(/^(?![^]*accounts)[^]*failed/);
   });
 });

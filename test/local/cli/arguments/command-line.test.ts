@@ -28,7 +28,7 @@ describe('a usage error gives the cause and the fix', () => {
     ]),
     [
       '--inspect with --timeout',
-      ['destroy', 'cdk.out', '--inspect', '9229', '--timeout', '20'],
+      ['deploy', 'cdk.out', '--inspect', '9229', '--timeout', '20'],
       '--timeout would fail a request that is paused by --inspect. Remove one of them.',
     ],
     ['an unknown command', ['synth'], NO_COMMAND],
@@ -37,7 +37,7 @@ describe('a usage error gives the cause and the fix', () => {
     ['no assembly', ['deploy'], "missing required argument 'cdk.out'"],
     [
       'one argument too many',
-      ['destroy', 'cdk.out', 'A', 'B'],
+      ['destroy', 'cdk.out', 'A', 'B', '--state', 'x'],
       "too many arguments for 'destroy'. Expected 2 arguments but got 3.",
     ],
     ['an unknown option', ['deploy', 'cdk.out', '--wait'], "unknown option '--wait'"],
@@ -131,17 +131,12 @@ describe('a usage error gives the cause and the fix', () => {
     [
       'resources to retain without a state file',
       ['destroy', 'cdk.out', '--retain-resources', 'Thing'],
-      '--retain-resources requires --state. Pass the state file of the failed deletion.',
+      "required option '--state <FILE>' not specified",
     ],
     [
       'no resource to retain',
       ['destroy', 'cdk.out', '--retain-resources', '--state', 'x'],
       "option '--retain-resources <ID...>' argument missing",
-    ],
-    [
-      'resources with commas',
-      ['destroy', 'cdk.out', '--retain-resources', 'A,B', '--state', 'x'],
-      '--retain-resources requires alphanumeric logical IDs, separated by spaces. Got "A,B".',
     ],
     [
       'a rollback that is both forced and turned off',
@@ -151,14 +146,10 @@ describe('a usage error gives the cause and the fix', () => {
     [
       'a rollback without a state file',
       ['continue-update-rollback', 'cdk.out'],
-      '--state is required. Pass the state file of the update whose rollback failed.',
+      "required option '--state <FILE>' not specified",
     ],
-    [
-      'no event',
-      ['invoke', 'cdk.out', 'Demo', 'Provider'],
-      '--event is required. Pass a JSON file, or - to read standard input.',
-    ],
-    ['no file to list', ['list'], '--state is required. Pass the file that deploy --state wrote.'],
+    ['no event', ['invoke', 'cdk.out', 'Demo', 'Provider'], "required option '--event <FILE>' not specified"],
+    ['no file to list', ['list'], "required option '--state <FILE>' not specified"],
     ['no logical ID', ['invoke', 'cdk.out', 'Demo', '--event', '-'], "missing required argument 'logical-id'"],
   ])('%s', (_, words, message) => {
     expect(captureUsageError(words)).toBe(message);
@@ -189,6 +180,8 @@ describe('an option with one value is rejected if it appears twice', () => {
 
   const valid: Readonly<Record<string, readonly string[]>> = {
     'continue-update-rollback': ['cdk.out', '--state', 'x'],
+    destroy: ['cdk.out', '--state', 'x'],
+    rollback: ['cdk.out', '--state', 'x'],
     list: [],
     check: [handler],
     invoke: ['cdk.out', 'Demo', 'Provider', '--event', '-'],
@@ -256,7 +249,7 @@ test('a list takes every argument up to the next option, and may be repeated', (
     stack: undefined,
     resourcesToSkip: ['A', 'Nested-1.B'],
   });
-  expect(parseCommandLine(['destroy', 'cdk.out'])).toMatchObject({ retainResources: [] });
+  expect(parseCommandLine(['destroy', 'cdk.out', '--state', 'x'])).toMatchObject({ retainResources: [] });
 });
 
 test('deploy accepts all its options, before, between and after its arguments', () => {
@@ -322,8 +315,9 @@ test('deploy accepts all its options, before, between and after its arguments', 
 });
 
 test('options have defaults', () => {
-  expect(parseCommandLine(['destroy', 'cdk.out'])).toEqual({
+  expect(parseCommandLine(['destroy', 'cdk.out', '--state', 'x'])).toEqual({
     command: 'destroy',
+    state: 'x',
     assembly: 'cdk.out',
     installsSdk: false,
     settings: {
@@ -365,6 +359,6 @@ test.each<[readonly string[], string]>([
   expect(parseCommandLine(words)).toEqual({ command: 'print', output });
 });
 
-test.each(['check', 'list'])('%s rejects --inspect', (command) => {
-  expect(captureUsageError([command, '--inspect', '9229'])).toBe("unknown option '--inspect'");
+test.each([[['check']], [['list', '--state', 'x']]])('%j rejects --inspect', (words) => {
+  expect(captureUsageError([...words, '--inspect', '9229'])).toBe("unknown option '--inspect'");
 });

@@ -8,7 +8,7 @@ test('destroy requires --state', async () => {
   const { code, stdout, stderr } = await runCli(['destroy', anApp()]);
 
   expect([code, stdout]).toEqual([2, '']);
-  expect(stderr).toContain('--state is required.');
+  expect(stderr).toContain("required option '--state <FILE>'");
 });
 
 test('destroying a deleted stack succeeds, with text and with JSON output', async () => {

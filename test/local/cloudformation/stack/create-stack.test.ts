@@ -13,7 +13,7 @@ describe('a Create', () => {
       RequestType: 'Create',
       ServiceToken: TOKEN,
       RequestId: '00000000-0000-4000-8000-000000000002',
-      StackId: 'arn:aws:cloudformation:us-east-1:123456789012:00000000-stack/Demo/00000000-0000-4000-8000-000000000001',
+      StackId: 'arn:aws:cloudformation:us-east-1:123456789012:stack/Demo/00000000-0000-4000-8000-000000000001',
       ResponseURL: 'https://responses.example/1?signature=secret',
       ResourceType: 'Custom::Thing',
       LogicalResourceId: 'Thing',
@@ -275,8 +275,7 @@ describe('other failures of a creation', () => {
       aTemplate({}, { Sibling: aSibling({ Value: { 'Fn::GetAtt': ['Thing', 'Gone'] } }) }),
     );
 
-    const stackId =
-      'arn:aws:cloudformation:us-east-1:123456789012:00000000-stack/Demo/00000000-0000-4000-8000-000000000001';
+    const stackId = 'arn:aws:cloudformation:us-east-1:123456789012:stack/Demo/00000000-0000-4000-8000-000000000001';
     expect(result).toMatchObject({
       status: 'ROLLBACK_COMPLETE',
       reason: `CustomResource attribute error: Vendor response doesn't contain Gone attribute in object ${stackId}|Thing|00000000-0000-4000-8000-000000000002`,

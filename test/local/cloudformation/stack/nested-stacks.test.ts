@@ -75,7 +75,7 @@ describe('create', () => {
 
     const name = 'Demo-Nested-SUFFIX000001';
     const id = expect.stringMatching(
-      new RegExp(`^arn:aws:cloudformation:us-east-1:123456789012:00000000-stack/${name}/00000000-`),
+      new RegExp(`^arn:aws:cloudformation:us-east-1:123456789012:stack/${name}/00000000-`),
     );
     expect(result).toMatchObject({ status: 'CREATE_COMPLETE', outputs: { Nested: id, Id: `${name}:123456789012` } });
     expect(cloud.requests).toMatchObject([

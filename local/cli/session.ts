@@ -1,5 +1,5 @@
 /** Connects a command's local CloudFormation to the monitor and the screen. */
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { OperationCommand } from './arguments/command-line';
 import { Monitor } from './diagnosis/monitor';
 import { SdkInstaller } from './install-sdk/sdk-installer';
@@ -24,6 +24,7 @@ export interface Session {
 }
 
 export async function openSession(operation: OperationCommand, io: Io): Promise<Session> {
+  const { state, report } = operation;
   const screen = new Screen(io.stdout);
   const reporter: Reporter = operation.json ? new JsonReporter(screen) : new TextReporter(screen, operation);
   const monitor = new Monitor(operation, reporter, () => cloudFormation);
@@ -32,7 +33,11 @@ export async function openSession(operation: OperationCommand, io: Io): Promise<
   const cloudFormation: LocalCloudFormation = await openCloudFormation(operation, io, {
     ...operation.settings,
     lambda: { ...operation.settings.lambda, sdkCache: installer, log: (line) => monitor.observeLog(line) },
-    onEvent: (event) => monitor.observeEvent(event),
+    onEvent: (event) => {
+      monitor.observeEvent(event);
+      // A new file must have its owner before a thing has that mark, in case of SIGKILL. The last save reports errors.
+      if (state !== undefined && !existsSync(state)) cloudFormation.saveNow(state).catch(() => undefined);
+    },
     onSettled: ({ request }) => monitor.observeRequest(request),
     onFirstRole: () => monitor.observeFirstRole(),
     onPending: (pending) => reporter.progress.observePending(pending),
@@ -50,7 +55,6 @@ export async function openSession(operation: OperationCommand, io: Io): Promise<
     screen.showStatus('');
     await cloudFormation.close();
 
-    const { report } = operation;
     if (report !== undefined) writeReport(report, renderReport(monitor.events, monitor.warnings.all));
   };
   return { operation, io, cloudFormation, monitor, close };

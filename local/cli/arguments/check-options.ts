@@ -28,11 +28,8 @@ export function parseRules(options: ReadOptions) {
 }
 
 function parseSkip(args: readonly string[]): Readonly<Record<string, string>> {
-  if (args.some((arg) => !arg.includes('='))) {
-    throw new UsageError(`--skip requires a reason, as in --skip delete='the thing is a setting'.`, 'check');
-  }
-
-  const skip = parsePairs('skip', args, /^[a-z-]+$/, 'lowercase letters and hyphens');
+  const pairs = args.map((arg) => (arg.includes('=') ? arg : `${arg}=`));
+  const skip = parsePairs('skip', pairs, /^[a-z-]+$/, 'lowercase letters and hyphens');
   for (const [rule, reason] of Object.entries(skip)) {
     const problem = findSkipProblem(rule, reason);
     if (problem !== undefined) throw new UsageError(`--skip ${problem}.`, 'check');

@@ -6,9 +6,10 @@ import { HAS_OTHER_MARK } from '../../../lambda/shared/phrases';
 const OF_OTHER_STATE = new RegExp(`${HAS_OTHER_MARK}(, that of [^.]+ of the account [^.]+)?[.] `);
 
 const CAUSE =
-  'Locally, each state file is another owner, and so is each run without one. To update a stack, deploy it with the ' +
-  'same --state each time. ';
+  'Locally, each state file is another owner, and so is each run without one. Pass the --state that has created the ' +
+  'thing. If there is none, reset your test service, and always pass --state. ';
 
-export function explainOtherState(outcome: Outcome): Outcome {
-  return outcome.ok ? outcome : { ...outcome, reason: outcome.reason.replace(OF_OTHER_STATE, `$&${CAUSE}`) };
+export function explainOtherState(outcome: Outcome, stackId: string): Outcome {
+  if (outcome.ok || stackId.includes(':stack/')) return outcome;
+  return { ...outcome, reason: outcome.reason.replace(OF_OTHER_STATE, `$&${CAUSE}`) };
 }

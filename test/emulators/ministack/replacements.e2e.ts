@@ -2,7 +2,7 @@
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { S3 } from '@aws-sdk/client-s3';
 import { CfnOutput, NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
-import { AttributeType, Table, TableV2 } from 'aws-cdk-lib/aws-dynamodb';
+import { AttributeType, InputFormat, Table, TableV2 } from 'aws-cdk-lib/aws-dynamodb';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { synthesize } from '../../examples/support';
 import { LocalCloudFormation, succeeded } from 'cdk-custom-resource-kit/local';
@@ -55,6 +55,14 @@ const BUCKETS = {
 describe.each<[string, typeof TABLES | typeof BUCKETS, Define]>([
   ['a retained table with a new key', TABLES, (stack, form) => new Table(stack, 'It', keyed(form)).tableName],
   ['a TableV2 with a new key', TABLES, (stack, form) => new TableV2(stack, 'It', keyed(form)).tableName],
+  [
+    'a table that is given an import',
+    TABLES,
+    (stack, form) => {
+      const source = { bucket: Bucket.fromBucketName(stack, 'Source', 'source'), inputFormat: InputFormat.ion() };
+      return new Table(stack, 'It', { ...keyed('old'), importSource: form === 'old' ? undefined : source }).tableName;
+    },
+  ],
   [
     "a nested stack's table with a new name",
     TABLES,

@@ -149,6 +149,11 @@ describe('a usage error gives the cause and the fix', () => {
       "required option '--state <FILE>' not specified",
     ],
     ['no event', ['invoke', 'cdk.out', 'Demo', 'Provider'], "required option '--event <FILE>' not specified"],
+    [
+      'a second variable without its option, whose value is not repeated',
+      ['deploy', 'cdk.out', '--env', 'A=1', 'B=hunter2'],
+      'Each NAME=VALUE needs its own option, as in --env A=1 --env B=2.',
+    ],
     ['no file to list', ['list'], "required option '--state <FILE>' not specified"],
     ['no logical ID', ['invoke', 'cdk.out', 'Demo', '--event', '-'], "missing required argument 'logical-id'"],
   ])('%s', (_, words, message) => {

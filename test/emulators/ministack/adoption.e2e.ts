@@ -203,6 +203,7 @@ describe('a table', () => {
       1,
     ]);
     await dynamodb.deleteTable({ TableName: theirs });
+    await dynamodb.deleteItem({ TableName: own, Key: { id: { S: '1' } } });
     succeeded(await second.deploy(stack, { assembly }));
   });
 

@@ -10,7 +10,7 @@ const bundles = globSync('asset.*/index.js', { cwd, absolute: true }).map((file)
 const NEWER_PHRASES = {
   '0.6.0': ['THING_KEPT'],
   '0.9.0': ['OUTPUTS_MAY_BE_LOST'],
-  '0.11.0': ['CALLING_FIND', 'HAS_NO_MARK', 'MARK_NOT_SHOWN', 'STATES_ACTUAL_VALUES'],
+  '0.11.0': ['CALLING_FIND', 'HAS_NO_MARK', 'HAS_OTHER_MARK', 'MARK_NOT_SHOWN', 'STATES_ACTUAL_VALUES'],
   '0.12.0': ['HOLDS_OBJECT', 'LACKS_PROOF', 'MAY_BE_LEFT_OVER', 'THING_NOT_SHOWN'],
   '0.13.0': ['CREATING_MARKED'],
 };

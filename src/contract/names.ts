@@ -32,7 +32,6 @@ export const MEMBERS = [
   'cfnResource',
   'outputs',
   'typed',
-  'setServiceTimeout',
   'physicalName',
   'generatePhysicalName',
   'getResourceNameAttribute',

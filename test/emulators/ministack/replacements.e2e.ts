@@ -96,7 +96,7 @@ describe.each<[string, typeof TABLES | typeof BUCKETS, Define]>([
 
     await empty(old);
     const { events } = succeeded(await cloudFormation.deploy());
-    expect(events.map(({ reason }) => reason).join()).not.toContain('here:');
+    expect(events.map(({ reason }) => reason).join()).not.toContain('its data');
     succeeded(await cloudFormation.destroy());
   });
 });

@@ -124,6 +124,12 @@ test('a missing boto3 should be installed, not bundled', async () => {
   expect(stdout).not.toContain('only its asset');
 });
 
+test('a Python without pip is not blamed on the asset', async () => {
+  const { stdout } = await runCli(['deploy', anApp({ Do: 'fail', Reason: "No module named 'pip'" })]);
+
+  expect(stdout).toContain('hint: Lambda provides pip. To use it locally, run python -m ensurepip --default-pip.\n');
+});
+
 test('a renamed AwsCall gets a note if it keeps its thing, and a hint if it was rejected', async () => {
   const aws = await SimulatedAws.start();
   const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');

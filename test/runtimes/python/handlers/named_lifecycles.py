@@ -4,6 +4,7 @@ A line of its input is an invocation, or the reply to a call of the service. Oth
 reply, for example while CloudFormation rolls back a request that it has cancelled.
 """
 
+import io
 import json
 import logging
 import math
@@ -15,11 +16,14 @@ from typing import Any
 
 from custom_resource_kit import Found, Handler, NamedHandler, ReadResult, Request, Result, _named_confirm
 
+# The real stdout carries the messages to the test, so the module's own lines go elsewhere.
+sys.stdout = io.StringIO()
+
 CONTEXT = SimpleNamespace(get_remaining_time_in_millis=lambda: 60_000)
 
 
 def send(**message: object) -> None:
-    print(json.dumps(message), flush=True)
+    print(json.dumps(message), file=sys.__stdout__, flush=True)
 
 
 @dataclass

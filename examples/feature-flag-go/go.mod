@@ -10,7 +10,7 @@ require (
 	github.com/aws/aws-lambda-go v1.55.1
 	github.com/aws/constructs-go/constructs/v10 v10.8.1
 	github.com/aws/jsii-runtime-go v1.142.0
-	github.com/cdk-custom-resource-kit/cdk-custom-resource-kit-go/customresourcekit v0.13.0
+	github.com/cdk-custom-resource-kit/cdk-custom-resource-kit-go/customresourcekit v0.14.0
 )
 
 require (

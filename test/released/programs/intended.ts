@@ -5,9 +5,4 @@ export interface Intended {
   readonly reason: string;
 }
 
-export const INTENDED: readonly Intended[] = [
-  {
-    place: /RenameGuard\w+\.Properties\.(?:ServiceTimeout$|Claims\.[\w/]+\.(?:byAttribute\.|creation$))/,
-    reason: 'The guard waits longer, and lists more facts. It gets one Update, and its resources get none.',
-  },
-];
+export const INTENDED: readonly Intended[] = [];

@@ -4,8 +4,8 @@
 # error of synthesis, and nor may today's examples. The working folder is dist/released-programs.
 set -euo pipefail
 
-# 0.12.0. RELEASING.md has the step that changes it.
-readonly LAST_RELEASE=b1ae6559525841d4e8b96cfa63cc2e21ca2bc9d0
+# 0.13.0. RELEASING.md has the step that changes it.
+readonly LAST_RELEASE=c3ddaf9797dd1b3384009dffcf98209b30f37324
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../../.." && pwd)

@@ -1,4 +1,4 @@
-/** The comparison by sets agrees with the table in conflicts.ts, applied to each pair. */
+/** `findConflicts` agrees with a second, independent reading of the table in conflicts.ts. */
 import fc from 'fast-check';
 import { findConflicts } from '../../../lambda/responder/conflicts';
 import type { Claim, GuardProperties } from '../../../src/wire/rename-guard';

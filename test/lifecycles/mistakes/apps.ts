@@ -41,9 +41,6 @@ export interface Hooks {
   readonly provider?: Partial<ResourceProviderProps>;
   /** Replaces the resource's properties. */
   readonly properties?: Record<string, unknown>;
-  /** Ends each construct ID. */
-  readonly suffix?: string;
-  readonly neverShared?: true;
 }
 
 function writeTypeScript(options: Hooks): ProviderHandler {
@@ -163,12 +160,11 @@ export function relayed(code: string, options: Omit<RelayProviderProps, 'handler
 
 function addResources({ stack, names }: Place, provider: IResourceProvider, value: string, options: Hooks): void {
   for (const name of names) {
-    const hook = new TypedCustomResource(stack, name + (options.suffix ?? ''), {
+    const hook = new TypedCustomResource(stack, name, {
       provider,
       resourceType: 'Custom::Hook',
       properties: options.properties ?? { name, value },
       outputs: { id: OutputType.STRING },
-      neverShared: options.neverShared,
     });
     new aws_ssm.StringParameter(stack, `${name}Id`, { stringValue: hook.getAttString('id') });
   }

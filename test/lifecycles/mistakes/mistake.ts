@@ -38,6 +38,8 @@ export interface Mistake {
   readonly withThree?: Pick<Mistake, 'status' | 'limit' | 'unblock'>;
   /** A deployment that changes none of the resources, and must succeed afterwards in that language. */
   readonly unrelated?: Partial<Record<Language, Declare>>;
+  /** The first deployment of advice that takes two. */
+  readonly beforeFix?: Declare;
   /** A deployment that follows the advice, after which each thing has the value `fixed`. */
   readonly fix?: Declare;
   /** Whether the things outlast their stack. */

@@ -3,13 +3,14 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, Stack } from 'aws-cdk-lib';
 import type { Declare, Language, Mistake } from './mistake';
+import { testNewThings } from './new-things';
 import { startServices } from './services';
 import { MISTAKES } from './table';
 import { LocalCloudFormation, succeeded, type LambdaHostOptions, type StackResult } from '../../../local';
 import { readPage } from '../../docs/readme/in-process-stack';
 import { aFolder, removeTemporaryFolders } from '../../src/support';
 
-/** Declares two tests for each row that applies to a language. */
+/** Declares two tests for each row that applies to a language, and those of new-things.ts. */
 export function testMistakes(language: Language, lambda: LambdaHostOptions = {}): void {
   afterAll(removeTemporaryFolders);
 
@@ -21,6 +22,8 @@ export function testMistakes(language: Language, lambda: LambdaHostOptions = {})
       test('with three', async () => play(withThree, ['Ann', 'Bob', 'Cy'], language, lambda));
     });
   }
+
+  testNewThings(language, lambda);
 }
 
 async function play(mistake: Mistake, names: string[], language: Language, lambda: LambdaHostOptions): Promise<void> {
@@ -69,6 +72,7 @@ async function play(mistake: Mistake, names: string[], language: Language, lambd
     const unrelated = mistake.unrelated?.[language];
     if (unrelated) succeeded(await deploy(unrelated));
 
+    if (mistake.beforeFix) succeeded(await deploy(mistake.beforeFix));
     if (mistake.fix) {
       succeeded(await deploy(mistake.fix));
       expectThings('fixed');

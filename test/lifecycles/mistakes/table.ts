@@ -243,12 +243,12 @@ const CAUSES: readonly Mistake[] = [
 ];
 
 const MANUAL_DELETION: Mistake = {
-  name: 'after a manual deletion, a new construct ID creates the thing in one deployment',
+  name: 'after a manual deletion, removing the resource and adding it again creates the thing',
   steps: [hooks('old', { provider: ONE_ENVIRONMENT }), 'deleted manually', hooks('new', { provider: ONE_ENVIRONMENT })],
   status: 'UPDATE_ROLLBACK_COMPLETE',
-  reason:
-    /never_?[sS]hared, a new construct ID.*only if delete goes by an ID that the service assigns, or checks an ownership mark/,
-  fix: hooks('fixed', { suffix: 'Again', neverShared: true }),
+  reason: /If it was deleted, .*remove the resource from the stack, deploy, and add it again\. If this is a rollback/,
+  beforeFix: withBanner(() => {}),
+  fix: hooks('fixed'),
 };
 
 const INVALID_CALL = { create: { externalId: 4711 } };

@@ -25,9 +25,10 @@ const PHRASES: Readonly<Record<string, Readonly<Partial<Record<HandlerApi, strin
     custom_resource_kit: 'On Delete (`@handler.delete`)',
     plain: 'On Delete',
   },
+  // Never advise a new ID here: an `apply` with a `delete` keeps its old ID, which orphans the new thing.
   'replace the thing': {
-    defineHandler: 'list the property in replaceOn, or return a new physical ID',
-    custom_resource_kit: 'list the property in `Handler(…, replace_on=[…])`, or return a new physical ID',
+    defineHandler: 'list the property in replaceOn',
+    custom_resource_kit: 'list the property in `Handler(…, replace_on=[…])`',
     plain: 'return a new physical ID when the property changes',
     defineNamedHandler: 'list the property in replaceOn, and use it in `find`',
     NamedHandler: 'list the property in `replace_on`, and use it in `find`',

@@ -1,4 +1,5 @@
 /** Follows the check's advice for a property that must never change, and for a thing that was deleted manually. */
+import { randomUUID } from 'node:crypto';
 import { defineHandler } from '../../../../lambda/runtime';
 import { createPlainHandler } from '../support/plain';
 import { check, skipAllBut } from '../support/run';
@@ -126,5 +127,36 @@ describe('the rollback after a manual deletion', () => {
 
   test('is not blamed on the deletion if every rollback fails', async () => {
     expect((await checkKeys('the old properties')).report).not.toContain('deletes the thing manually');
+  });
+});
+
+describe('an apply that creates a new thing in every call', () => {
+  async function checkCertificates(followsAdvice: boolean) {
+    const certificates = new Map<string, { properties: Readonly<Record<string, unknown>>; mark: string }>();
+    const handler = defineHandler({
+      replaceOn: followsAdvice ? ['algorithm'] : [],
+      apply: ({ properties, owner, owns }) => {
+        const own = [...certificates].find(
+          ([, one]) => owns(one.mark) && one.properties.algorithm === properties.algorithm,
+        );
+        const physicalResourceId = followsAdvice && own ? own[0] : randomUUID();
+        certificates.set(physicalResourceId, { properties, mark: owner });
+        return { physicalResourceId };
+      },
+      read: ({ physicalResourceId: id }) => certificates.get(id) && { properties: certificates.get(id)?.properties },
+      delete: ({ physicalResourceId }) => void certificates.delete(physicalResourceId),
+    });
+    return check(handler, { examples: EXAMPLES, observe: (id) => certificates.get(id)?.properties });
+  }
+
+  test('is told to use replaceOn and to look for its own thing, but not to return a new ID', async () => {
+    const fixes = (await checkCertificates(false)).findings.map(({ fix }) => fix).join(' ');
+
+    expect(fixes).toMatch(/list the property in replaceOn\..* first look for a thing that this resource has/);
+    expect(fixes).not.toMatch(/new (physical )?ID/);
+  });
+
+  test('passes once it follows that advice', async () => {
+    expect(await checkCertificates(true)).toMatchObject({ verdict: 'no-bug', findings: [] });
   });
 });

@@ -633,7 +633,9 @@ describe('operate/troubleshooting.md', () => {
     const code = defineHandler({ ...methods, replaceOn: ['name', 'zone'] });
     await stack.deploy(database({ name: 'green', zone: 'east' }, RETAIN), { code });
     expect(await stack.deploy(database({ name: 'blue', zone: 'east' }, RETAIN))).toBe('UPDATE_ROLLBACK_COMPLETE');
-    expect(stack.reason).toContain('cannot safely return to it');
+    expect(stack.reason).toMatch(
+      /cannot safely return to it.* Only if the stack has retained it, also change any other/,
+    );
 
     expect(await stack.deploy(database({ name: 'blue', zone: 'east', size: 'm' }, RETAIN))).toBe('UPDATE_COMPLETE');
 
@@ -641,6 +643,52 @@ describe('operate/troubleshooting.md', () => {
     expect(databases.get(stack.cloud.describe().resources.Database!.physicalId.split('~~')[0]!)).toMatchObject({
       name: 'blue',
       size: 'm',
+    });
+  });
+
+  describe.each([
+    ['cannot safely return to it', false],
+    ['the contract rejects the old properties', true],
+  ])('going back after a replacement without rollback fails with "%s"', (problem, hasDefaultIds) => {
+    const [east, west] = ['east', 'west'].map((zone) => database({ name: 'blue', zone }));
+
+    async function goBack() {
+      const { databases, methods, listIds } = aDatabaseService();
+      const create: typeof methods.create = ({ defaultPhysicalResourceId: id, properties }) => {
+        databases.set(id, { ...properties });
+        return { physicalResourceId: id };
+      };
+      const define = (zones: string[], replaceOn: ('name' | 'zone')[]) => {
+        const properties = v.object({ name: v.string(), zone: v.picklist(zones) });
+        const { replaceOn: _, ...all } = { ...methods, ...(hasDefaultIds && { create }) };
+        return defineHandler(defineResource({ resourceType: 'Custom::Thing', properties, replaceOn }), all);
+      };
+      const old = hasDefaultIds ? define(['east'], ['name', 'zone']) : define(['east', 'west'], ['name']);
+      const next = define(['east', 'west'], ['name', 'zone']);
+
+      const stack = new InProcessStack(old);
+      await stack.deploy(east!);
+      expect(await stack.deploy(west!, { code: next, siblingFails: true, noRollback: true })).toBe('UPDATE_FAILED');
+      const [original, replacement] = listIds();
+      expect(await stack.deploy(east!, { code: old, noRollback: true })).toBe('UPDATE_FAILED');
+      expect(stack.reason).toMatch(new RegExp(`${problem}.* run cdk rollback, or finish that deployment`));
+      return { stack, next, listIds, original, replacement };
+    }
+
+    test('and cdk rollback keeps only the original', async () => {
+      const { stack, listIds, original } = await goBack();
+
+      const { status } = await stack.cloud.rollback();
+
+      expect([status, listIds()]).toEqual(['UPDATE_ROLLBACK_COMPLETE', [original]]);
+    });
+
+    test('and finishing the deployment keeps only the replacement', async () => {
+      const { stack, next, listIds, replacement } = await goBack();
+
+      const status = await stack.deploy(west!, { code: next, noRollback: true });
+
+      expect([status, listIds()]).toEqual(['UPDATE_COMPLETE', [replacement]]);
     });
   });
 

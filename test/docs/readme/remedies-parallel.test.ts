@@ -1,4 +1,4 @@
-/** Follows the third remedy of docs/recipes/restored-setting.md for resources that edit one setting. */
+/** Follows "Send one request at a time" in docs/providers/providers.md, with dependencies. */
 import { setImmediate } from 'node:timers/promises';
 import { transformSync } from 'esbuild';
 import { parseCodeBlocks } from './code-blocks';
@@ -8,8 +8,8 @@ import { ResourceProvider, TypedCustomResource } from '../../../src';
 import { TOKEN } from '../../local/support/scripted-cloud';
 import { aStack, getResources } from '../../src/support';
 
-const [SAMPLE = ''] = parseCodeBlocks(readPage('internals/runtime.md'))
-  .filter(({ language }) => language === 'ts')
+const [SAMPLE = ''] = parseCodeBlocks(readPage('providers/providers.md'))
+  .filter(({ code }) => code.includes('...earlier'))
   .map(({ code }) => transformSync(code.replace(/^import .*/, ''), { loader: 'ts' }).code);
 const CHAIN = SAMPLE.replace('...earlier', '...earlier.slice(-1)');
 
@@ -23,13 +23,16 @@ function synthesize(sample: string, readers: readonly string[]) {
 }
 
 /** A bucket's policy, of which each resource owns one statement. */
-function aPolicyStack() {
-  const policy = { readers: new Array<string>() };
+function aPolicyStack({ rejectsParallelWrites = false } = {}) {
+  const policy = { readers: new Array<string>(), isLocked: false };
   const edit = async (reader: string, added: readonly string[]) => {
+    if (policy.isLocked) throw new Error('OperationAborted');
+    policy.isLocked = rejectsParallelWrites;
     const others = policy.readers.filter((each) => each !== reader);
     // Every request that runs in parallel reads before this one writes.
     await setImmediate();
     policy.readers = [...others, ...added].sort();
+    policy.isLocked = false;
   };
   const handler = defineHandler({
     apply: async ({ properties: { reader } }) => edit(String(reader), [String(reader)]),
@@ -73,4 +76,28 @@ test.each([
   await stack.deploy(synthesize(SAMPLE, ['b']));
 
   expect(policy.readers).toEqual(left);
+});
+
+describe('a service that rejects parallel writes', () => {
+  test('fails resources without dependencies', async () => {
+    const { stack } = aPolicyStack({ rejectsParallelWrites: true });
+
+    await stack.deploy(synthesize(SAMPLE.replace('...earlier', ''), ['a', 'b', 'c']));
+
+    expect(stack.reason).toContain('OperationAborted');
+  });
+
+  test('accepts the additions, the rollback and the removals of the sample', async () => {
+    const { policy, stack } = aPolicyStack({ rejectsParallelWrites: true });
+    const deploy = async (readers: string[], siblingFails = false) => [
+      await stack.deploy(synthesize(SAMPLE, readers), { siblingFails }),
+      policy.readers.join(''),
+    ];
+
+    expect(await deploy(['b', 'd'])).toEqual(['CREATE_COMPLETE', 'bd']);
+    expect(await deploy(['a', 'b', 'c', 'd'], true)).toEqual(['UPDATE_ROLLBACK_COMPLETE', 'bd']);
+    expect(await deploy(['a', 'b', 'c', 'd'])).toEqual(['UPDATE_COMPLETE', 'abcd']);
+    expect(await deploy(['b', 'd'])).toEqual(['UPDATE_COMPLETE', 'bd']);
+    expect([(await stack.cloud.destroy()).status, policy.readers]).toEqual(['DELETE_COMPLETE', []]);
+  });
 });

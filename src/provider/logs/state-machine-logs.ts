@@ -7,6 +7,7 @@ import { IConstruct } from 'constructs';
 import { createLogGroup } from './log-group';
 import { toMembers } from '../../contract/values';
 import { describeValue, misuse } from '../../private/checks';
+import { sliceKeptAddress } from '../../private/kept-paths';
 import { destroyOnRemoval } from '../../private/removal';
 import { resolveResource } from '../../private/template-graph';
 import { addNote } from '../../private/warnings';
@@ -117,7 +118,7 @@ function nameLogGroup(policy: iam.ManagedPolicy): string {
   }
   // The template has no policy, so the name is unique only to the stack's ID.
   const stackUuid = Fn.select(2, Fn.split('/', Aws.STACK_ID));
-  return `${LOG_GROUP_PREFIX}${Aws.STACK_NAME}-${policy.node.addr.slice(2, 10)}-${stackUuid}`;
+  return `${LOG_GROUP_PREFIX}${Aws.STACK_NAME}-${sliceKeptAddress(policy, 2, 10)}-${stackUuid}`;
 }
 
 /**

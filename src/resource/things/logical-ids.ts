@@ -1,7 +1,8 @@
 /** Computes the logical IDs that constructs had under another path, and keeps them. */
 import { CfnElement, Names, Stack } from 'aws-cdk-lib';
-import { Construct, IConstruct } from 'constructs';
+import { IConstruct } from 'constructs';
 import { checkIs, misuse, spellNames } from '../../private/checks';
+import { createStandIn, keepPath } from '../../private/kept-paths';
 
 /** The keys of a scope's old path, and of a stack that looks for them. Every copy of this package reads both. */
 const OLD_PATH = Symbol.for('cdk-custom-resource-kit.oldPath');
@@ -31,6 +32,8 @@ export function keepLogicalIds(scope: IConstruct, path: string): void {
     throw misuse(scope, `The old path must be relative to the stack, but it is ${JSON.stringify(path)}. ${fix}`);
   }
 
+  keepPath(scope, ids);
+
   // aws-cdk-lib declares a nested stack's resource beside it.
   const last =
     holder === scope ? [] : ids.splice(-1).flatMap((id) => [`${id}.NestedStack`, `${id}.NestedStackResource`]);
@@ -51,8 +54,7 @@ export function splitPath(scope: IConstruct, path: string): string[] {
 /** Returns the ID that the CDK gives an element below a scope, if that scope has this path in its stack. */
 export function toLogicalId(element: IConstruct, scope: IConstruct, path: readonly string[]): string {
   const below = element.node.scopes.slice(scope.node.scopes.length).map(({ node }) => node.id);
-  const root: Construct = Reflect.construct(Construct, [undefined, '']);
-  return Names.uniqueId([...path, ...below].reduce((parent, id) => new Construct(parent, id), root));
+  return Names.uniqueId(createStandIn([...path, ...below]));
 }
 
 /**

@@ -3,11 +3,12 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as cdk from 'aws-cdk-lib';
 import { Construct } from 'constructs';
-import { aThing, getHandler, synth } from './support';
+import { aThing, getHandler, synth, type Synthesized } from './support';
 import * as kit from '../../../../src';
+import { findCfnResource } from '../../../../src/resource/typed-custom-resource';
 import { RELAY_ALIAS_PREFIX } from '../../../../src/wire';
 import { aFunction } from '../../deploy-task/support';
-import { aFolder, anApp, removeTemporaryFolders } from '../../support';
+import { aFolder, aHandler, anApp, removeTemporaryFolders } from '../../support';
 
 afterAll(removeTemporaryFolders);
 
@@ -41,23 +42,53 @@ function declareEverything(scope: Construct): void {
   const bucket = new cdk.aws_s3.Bucket(scope, 'Bucket', { removalPolicy: cdk.RemovalPolicy.DESTROY });
   new kit.BucketEmptier(scope, 'Emptier', { bucket });
   new kit.BucketFolder(scope, 'Site', { bucket, path: SITE });
+  const files = new cdk.aws_s3.Bucket(scope, 'Files');
+  new kit.BucketObject(scope, 'Banner', { bucket: files, key: 'banner', source: kit.ObjectSource.string('sale') });
+}
+
+/** The parts whose names have a hash of their path. */
+function declareNamedParts(scope: Construct): void {
+  const role = cdk.aws_iam.Role.fromRoleName(scope, 'Role', 'shared');
+  const handler = aFunction(scope, 'Relayed', { role });
+  const relay = new kit.RelayProvider(scope, 'Relay', { handler, withoutFront: true });
+  aThing(scope, 'Old', 'marked.js', { provider: relay });
+
+  const transport = kit.ProviderTransport.snsTopic();
+  const provider = new kit.ResourceProvider(scope, 'Provider', { handler: getHandler('marked.js'), transport });
+  const condition = new cdk.CfnCondition(scope, 'IsOn', { expression: cdk.Fn.conditionEquals(cdk.Aws.REGION, 'a') });
+  const orders = aThing(scope, 'Orders', 'marked.js', { provider });
+  findCfnResource(orders).cfnOptions.condition = condition;
+  aQueue(scope).grantSendMessages(orders);
+}
+
+function declareJobs(scope: Construct): void {
+  const definitionBody = cdk.aws_stepfunctions.DefinitionBody.fromChainable(
+    new cdk.aws_stepfunctions_tasks.LambdaInvoke(scope, 'Step', { lambdaFunction: aFunction(scope) }),
+  );
+  const machine = new cdk.aws_stepfunctions.StateMachine(scope, 'Machine', { definitionBody });
+  new kit.DeployTask(scope, 'Execution', { job: kit.Job.stateMachine(machine) });
+
+  const buildSpec = cdk.aws_codebuild.BuildSpec.fromObject({ version: '0.2' });
+  const project = new cdk.aws_codebuild.Project(scope, 'Project', { buildSpec });
+  new kit.DeployTask(scope, 'Build', { job: kit.Job.codeBuild(project) });
+  new kit.DeployTask(scope, 'Seed', { job: kit.Job.fromHandler(aHandler()), runs: kit.Runs.ONCE });
 }
 
 function readTemplates(declare: (stack: cdk.Stack) => unknown): unknown[] {
   const app = anApp();
   declare(new cdk.Stack(app, 'Shop'));
 
-  const { directory } = app.synth();
+  const { directory, stacks } = app.synth();
+  expect(JSON.stringify(stacks.map(({ messages }) => messages))).not.toContain('notKept');
   const names = fs.readdirSync(directory).filter((name) => name.endsWith('.template.json'));
   return names
     .sort()
     .map((name): unknown => JSON.parse(fs.readFileSync(path.join(directory, name), 'utf8'), normalize));
 }
 
-/** The CDK sorts dependencies by their paths. The name of a relay's alias is no `ServiceToken`, so it may change. */
+/** The CDK sorts dependencies by their paths. */
 function normalize(key: string, value: unknown): unknown {
-  if (key === 'DependsOn' && Array.isArray(value)) return value.map(String).sort();
-  return typeof value === 'string' && value.startsWith(RELAY_ALIAS_PREFIX) ? RELAY_ALIAS_PREFIX : value;
+  return key === 'DependsOn' && Array.isArray(value) ? value.map(String).sort() : value;
 }
 
 test.each<[string, (stack: cdk.Stack) => void]>([
@@ -72,6 +103,56 @@ test.each<[string, (stack: cdk.Stack) => void]>([
   ],
 ])("a new parent around each of the library's constructs changes no template, with the call %s them", (_, wrap) => {
   expect(readTemplates(wrap)).toEqual(readTemplates(declareEverything));
+});
+
+test.each<[string, (scope: Construct) => void]>([
+  ["a relay's alias, a shared role's policy and a grant with a condition", declareNamedParts],
+  ['the versions of jobs', declareJobs],
+])('a rename keeps %s', (_, declare) => {
+  const renamed = readTemplates((stack) => {
+    const parent = new Construct(stack, 'New');
+    declare(parent);
+    keep(parent, 'Old');
+  });
+
+  expect(renamed).toEqual(readTemplates((stack) => declare(new Construct(stack, 'Old'))));
+});
+
+test("with precreated roles, a rename keeps the log group of a job's state machine", () => {
+  const declareIn = (id: string) => (stack: cdk.Stack) => {
+    stack.node.setContext('cdk-custom-resource-kit:logAndTraceStateMachines', true);
+    cdk.aws_iam.Role.customizeRoles(stack);
+    const parent = keep(new Construct(stack, id), 'Old');
+    new kit.DeployTask(parent, 'Task', { job: kit.Job.lambdaFunction(aFunction(parent)) });
+  };
+
+  expect(readTemplates(declareIn('New'))).toEqual(readTemplates(declareIn('Old')));
+});
+
+test("a relay's alias is named after its own path without the call, and aliasName keeps that name with the call", () => {
+  const addRelay = (stack: cdk.Stack, aliasName?: string) =>
+    new kit.RelayProvider(stack, 'Relay', { handler: aFunction(stack), withoutFront: true, aliasName });
+  const listNames = ({ resources }: Synthesized): unknown[] =>
+    Object.values(resources).flatMap(({ Properties }) => Properties?.Name ?? []);
+  const deployed = RELAY_ALIAS_PREFIX + new Construct(new cdk.Stack(anApp(), 'Shop'), 'Relay').node.addr.slice(-16);
+
+  const pinned = synth((stack) => keep(addRelay(stack, deployed), 'Old'));
+
+  expect(listNames(synth((stack) => addRelay(stack)))).toEqual([deployed]);
+  expect([listNames(pinned), pinned.errors]).toEqual([[deployed], []]);
+});
+
+test("another account can refer to a relay's alias", () => {
+  const inAccount = (app: cdk.App, account: string) =>
+    new cdk.Stack(app, `In${account}`, { env: { account, region: 'eu-west-1' } });
+  const declare = (_: cdk.Stack, app: cdk.App): unknown => {
+    const own = inAccount(app, '111122223333');
+    const handler = aFunction(own, 'Fn', { functionName: 'things' });
+    const { serviceToken } = new kit.RelayProvider(own, 'Relay', { handler, withoutFront: true });
+    return new cdk.CustomResource(inAccount(app, '444455556666'), 'Thing', { serviceToken });
+  };
+
+  expect(synth(declare).errors).toEqual([]);
 });
 
 test.each<[string, (stack: cdk.Stack) => unknown]>([

@@ -188,6 +188,50 @@ test.each([{ namedBy: ['name'] }, { neverShared: true }])('with %j, a swap needs
   await expectCleanDestruction();
 });
 
+test('with neverShared, a rename is rejected, and each way on does what the reason says', async () => {
+  const own = { neverShared: true };
+  const addOwn =
+    (id: string, name = 'theme') =>
+    (stack: Stack) =>
+      addThing(stack, id, name, own);
+  const kept = synthesize((stack) => kit.Things.of(addOwn('ShopTheme')(stack).node.scope!).keepLogicalIds('Theme'));
+  await start(aTheme('Theme', own));
+
+  const reason = await expectRejection(aTheme('ShopTheme', own));
+  succeeded(await deploy(kept));
+  expect(listThings()).toEqual(['theme with data']);
+
+  const [, digest = ''] = /-c [\w:-]+=(\w+)/.exec(reason) ?? [];
+  expect(reason.replace(digest, 'DIGEST')).toContain(
+    'ShopTheme equals the removed Theme. The deployment would replace its thing with an empty one, or run its job ' +
+      'again. If you have renamed or wrapped a construct, call Things.of(construct).keepLogicalIds. To get a new ' +
+      `thing or run, deploy with -c ${THINGS_DIFFER_KEY}=DIGEST. To rotate it in every release, put the release ` +
+      'number into both its construct ID and a property.',
+  );
+  succeeded(await deploy(synthesize(addOwn('ShopTheme'), { [THINGS_DIFFER_KEY]: digest })));
+
+  for (const release of [1, 2]) succeeded(await deploy(synthesize(addOwn(`Theme${release}`, `theme${release}`))));
+  expect(listThings()).toEqual(['theme2']);
+  await expectCleanDestruction();
+});
+
+test('a renamed task that runs once is rejected, and with its logical ID kept does not run again', async () => {
+  const code = "exports.handler = async () => require('fs').writeFileSync(process.env.THINGS + '/theme', '');";
+  const aSeed = (id: string, oldId?: string) =>
+    synthesize((stack) => {
+      const props = { runtime: lambda.Runtime.NODEJS_22_X, handler: 'index.handler' };
+      const seed = new lambda.Function(stack, 'Function', { ...props, code: lambda.Code.fromInline(code) });
+      const task = new kit.DeployTask(stack, id, { job: kit.Job.lambdaFunction(seed), runs: kit.Runs.ONCE });
+      if (oldId !== undefined) kit.Things.of(task).keepLogicalIds(oldId);
+    });
+  await start(aSeed('Seed'));
+
+  expect(await expectRejection(aSeed('SeedTheme'))).toMatch(/SeedTheme\w+ equals the removed Seed\w+/);
+  succeeded(await deploy(aSeed('SeedTheme', 'Seed')));
+
+  expect(listThings()).toEqual(['theme with data']);
+});
+
 test('of two deployed resources with one thing, one can leave after both are retained', async () => {
   const named = { namedBy: ['name'] };
   const addTwo = (stack: Stack, props: Props) =>

@@ -66,7 +66,7 @@ describe.each<LoadRequest['kind']>(['first', 'second'])('in the %s load', (kind)
 
     expect(load(`${change} ${EXPORT}`, kind).failure).toBeUndefined();
 
-    expect(alone.handlers).toMatchObject([{ deletesOnlyOwnThing: false }]);
+    expect(alone.handlers).toMatchObject([{ lacksDelete: false }]);
     expect(load(define, kind)).toEqual(alone);
   });
 });

@@ -11,8 +11,7 @@ import {
   Token,
 } from 'aws-cdk-lib';
 import * as z from 'zod';
-import { addSetting, addThing, aShop, type Declare, findGuard, getProvider } from './support';
-import { findConflicts } from '../../../../lambda/responder/conflicts';
+import { addSetting, addThing, aShop, type Declare, findGuard, getProvider, isRejected, readClaims } from './support';
 import * as kit from '../../../../src';
 import { defineResource } from '../../../../src/contract';
 import { defineConstruct } from '../../../../src/typed';
@@ -20,16 +19,6 @@ import { getDefaultChild } from '../../../support/default-child';
 import { aFolder, aProject, removeTemporaryFolders } from '../../support';
 
 afterAll(removeTemporaryFolders);
-
-const readClaims = (declare: Declare) => findGuard(aShop(declare))?.claims ?? {};
-
-/** Also checks that a rollback gets the same verdict. */
-function isRejected(before: Declare, after: Declare): boolean {
-  const [old, now] = [readClaims(before), readClaims(after)];
-  const conflicts = findConflicts(old, now);
-  expect(findConflicts(now, old) === undefined).toBe(conflicts === undefined);
-  return conflicts !== undefined;
-}
 
 type Name = (stack: Stack) => unknown;
 
@@ -371,6 +360,8 @@ describe('the list', () => {
         inNode("defineHandler({ create: f, update: 'replace', delete: f, read: f })"),
         [],
       ],
+      'a handler with neverShared': [inNode('defineHandler({ apply: f, delete: f, neverShared: true })'), []],
+      'a contract with neverShared': [withContract({ neverShared: true }), []],
       'a contract with a prebuilt handler': [withContract({}), ['name']],
       'a Python handler': [inPython('handler = Handler()\n@handler.delete\ndef remove(request): pass'), []],
       'a Python handler whose delete is in another file': [
@@ -391,13 +382,11 @@ describe('the list', () => {
     Object.entries<Declare>({
       'a named handler': inNode("defineNamedHandler({ find: f, apply: f, delete: f, replaceOn: ['name'] })"),
       'a handler without delete': inNode('defineHandler({ apply: f })'),
-      'a handler with neverShared': inNode('defineHandler({ apply: f, delete: f, neverShared: true })'),
-      'a contract with neverShared': withContract({ neverShared: true }),
-      'a resource with neverShared': bob('Bob', { ...UNNAMED, neverShared: true }),
+      'a handler with neverShared, but without delete': inNode('defineHandler({ apply: f, neverShared: true })'),
       'a named Python handler, with a BOM and CRLF': inPython('\ufeffhandler: H = kit.NamedHandler[P](\r\n)\r\n'),
       'a Python handler without delete': inPython('handler = Handler()'),
       'a call without onDelete': theme('Theme', { onDelete: undefined }),
-      'a call with neverShared': theme('Theme', { neverShared: true }),
+      'a call with neverShared, but without onDelete': theme('Theme', { neverShared: true, onDelete: undefined }),
     }),
   )('omits %s, so the stack has no guard', (_, declare) => {
     expect(findGuard(aShop(declare))).toBeUndefined();

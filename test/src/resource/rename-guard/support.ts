@@ -2,6 +2,7 @@
 import { Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import type { Construct } from 'constructs';
+import { findConflicts } from '../../../../lambda/responder/conflicts';
 import * as kit from '../../../../src';
 import { RENAME_GUARD_TYPE } from '../../../../src/wire/rename-guard';
 import { aFolder, anApp } from '../../support';
@@ -46,4 +47,14 @@ export function aShop(declare: Declare, context: Record<string, unknown> = {}): 
 export function findGuard(stack: Stack) {
   const [entry] = Object.entries(Template.fromStack(stack).findResources(RENAME_GUARD_TYPE));
   return entry && { logicalId: entry[0], resource: entry[1], claims: entry[1].Properties.Claims };
+}
+
+export const readClaims = (declare: Declare) => findGuard(aShop(declare))?.claims ?? {};
+
+/** Also checks that a rollback gets the same verdict. */
+export function isRejected(before: Declare, after: Declare): boolean {
+  const [old, now] = [readClaims(before), readClaims(after)];
+  const conflicts = findConflicts(old, now);
+  expect(findConflicts(now, old) === undefined).toBe(conflicts === undefined);
+  return conflicts !== undefined;
 }

@@ -91,6 +91,12 @@ class Target:
         return self._adds_adopt
 
     @property
+    def is_moving(self) -> bool:
+        """The Update that removes `movedFrom` counts, too, because its cleanup would still skip the shared thing."""
+        event = self.request._wanted.event
+        return any(entry.startswith(MOVED_FROM) for entry in event.declared + event.old_declared)
+
+    @property
     def _adds_adopt(self) -> bool:
         event = self.request._wanted.event
         return ADOPT in event.declared and ADOPT not in event.old_declared

@@ -1,5 +1,6 @@
 /** Follows docs/operate/renaming.md, and the advice in the messages about a taken name or a call of `Things`. */
-import { NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { Fn, NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
 import { Queue } from 'aws-cdk-lib/aws-sqs';
 import { Construct } from 'constructs';
 import { readPage } from './in-process-stack';
@@ -143,8 +144,79 @@ test('a renamed stack takes over, and the old one is deleted', async () => {
   await world.expectOwner('Store');
 });
 
+test('a new environment fails with movedFrom, and deploys without it', async () => {
+  expect(await world.fail({ Data: fromShop() })).toContain('need a deployment without movedFrom');
+  expect(world.read()).toBeUndefined();
+
+  await world.start({ Data: bob() });
+
+  await world.expectOwner('Data');
+});
+
+test('a thing that is named after its stack moves with the old name as a literal', async () => {
+  const named = (name?: string) => (stack: Stack) =>
+    Things.of(addBob(stack, { name: name ?? stack.stackName })).movedFrom({ stackName: 'bob' });
+  await world.deploy({ bob: (stack) => addBob(stack, { name: stack.stackName }) });
+  world.edit(KEPT);
+  expect(await world.fail({ Store: named() })).toContain('To move a thing, keep its old name.');
+
+  await world.deploy({ Store: named('bob') });
+  succeeded(await world.cloud.destroy('bob'));
+  await world.deploy({ Store: bob() });
+
+  await world.expectOwner('Store');
+});
+
+describe('a generated secret', () => {
+  const generate = (stack: Stack): UserProps => ({ role: new Secret(stack, 'Password').secretArn });
+
+  test('stays in the old stack in a split, so that a rollback changes nothing', async () => {
+    let props: UserProps = {};
+    const Shop = (stack: Stack) => addBob(stack, (props = generate(stack)));
+    await world.start({ Shop });
+    const { role } = world.read() ?? {};
+    expect(() => synthesize({ Shop, Data: (stack) => fromShop(generate(stack))(stack) })).toThrow('pass its resource');
+
+    const moving = { Shop, Data: (stack: Stack) => fromShop(props)(stack) };
+    await world.deploy(moving, ['Shop']);
+    await world.rollBack(moving);
+
+    expect(world.read()?.role).toBe(role);
+  });
+
+  test('is restored by rerunOn after the rollback of a renamed stack', async () => {
+    const Store = (stack: Stack) => (follow('was Shop', { store: stack }), addBob(stack, generate(stack)));
+    await world.start({ Shop: (stack) => addBob(stack, generate(stack)) });
+    const { role } = world.read() ?? {};
+    expect(() => synthesize({ Store })).toThrow('after a rollback, call rerunOn on the old resource');
+
+    await world.rollBack({ Store: (stack) => follow('valueNotMoved', { bob: Store(stack) }) });
+    expect(world.read()?.role).not.toBe(role);
+    await world.deploy({ Shop: (stack) => follow('rerunOn', { bob: addBob(stack, generate(stack)) }) });
+
+    expect(world.read()).toMatchObject({ ...KEPT, role });
+  });
+});
+
 describe('a nested stack', () => {
   const nest = (stack: Stack, id = 'Bob', props?: UserProps) => aUser(new NestedStack(stack, 'Data'), id, props);
+
+  test('that reads an output of the moved resource gives it up by its generated name', async () => {
+    const leave = (isMoving: boolean, name?: string) => (stack: Stack) => {
+      const nested = new NestedStack(stack, 'Data');
+      const user = addBob(stack);
+      new Queue(nested, 'Queue', { queueName: Fn.select(1, Fn.split('/', user.ref)) });
+      if (isMoving) Things.of(user).movedFrom({ stackName: name ?? nested.stackName });
+    };
+    await world.start({ Shop: (stack) => nest(stack) });
+    expect(() => synthesize({ Shop: leave(true) })).toThrow('Pass its generated name instead');
+    const [, name] = world.read()?.mark?.split('/') ?? [];
+
+    await world.deploy({ Shop: leave(true, name) });
+    await world.deploy({ Shop: leave(false) });
+
+    await world.expectOwner('Shop');
+  });
 
   test('gets a resource in one deployment, with its own call', async () => {
     const moving = { Shop: (stack: Stack) => follow('nested.stackName', { bob: nest(stack) }) };

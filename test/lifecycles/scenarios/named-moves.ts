@@ -8,6 +8,7 @@ const OLD_DELETED: Step = { deleted: 'Old' };
 const HAND_MADE: Step = { taken: 'bob', isUnmarked: true };
 
 const KEPT = /"bob" was kept because of movedFrom or adopt\. Unless another resource has it, it is orphaned\./;
+const NOTHING_TO_MOVE = /movedFrom expects "\w+" to exist, but it does not\. Nothing was changed\./;
 const TAKEN = /"bob" already exists, and has another owner's mark/;
 
 /** Copies the rows for another kind of handler. */
@@ -90,18 +91,10 @@ const WITH_MARKS: readonly Scenario[] = [
     reports: KEPT,
   },
   {
-    name: 'a rename during a move keeps the shared thing, and owns the new one',
-    steps: [OLD, MOVED, { ...MOVED, name: 'ann' }, 'stack deleted', { ...OLD, size: '2' }],
-    statuses: ['ok', 'ok', 'ok', 'ok', 'ok'],
-    users: ['#1 a/bob 2'],
-    reports: KEPT,
-  },
-  {
-    name: 'a moved resource creates a missing thing, and owns it',
-    steps: [MOVED, { ...MOVED, size: '2' }, 'stack deleted'],
-    statuses: ['ok', 'ok', 'ok'],
-    users: [],
-    reports: null,
+    name: 'a move under another name fails, because the predecessor would delete the real thing',
+    steps: [OLD, { ...MOVED, name: 'ann' }],
+    ...BOB_STAYS,
+    reports: NOTHING_TO_MOVE,
   },
   {
     name: 'an Update that adds movedFrom takes the thing that the predecessor has created again',
@@ -117,8 +110,8 @@ const WITH_MARKS: readonly Scenario[] = [
   },
   {
     name: 'a rename that removes movedFrom does not take a shared thing',
-    steps: [OLD, { ...MOVED, siblingFails: true }, { ...MOVED, name: 'ann' }, { size: '2', siblingFails: true }],
-    statuses: ['ok', 'rolled back', 'ok', 'rolled back'],
+    steps: [OLD, { ...MOVED, siblingFails: true }, { name: 'ann' }, { ...MOVED, name: 'ann' }, { size: '2' }],
+    statuses: ['ok', 'rolled back', 'ok', 'ok', 'rolled back'],
     users: [BOB, ANN],
     reports: TAKEN,
   },
@@ -172,13 +165,6 @@ const FAILED_MOVES: readonly Scenario[] = [
       steps: [OLD, { ...MOVED, size }, { ...OLD, size: '2' }],
       statuses: ['ok', 'rolled back', 'ok'],
       users: ['#1 a/bob 2'],
-    },
-    {
-      name: `${how}: a moved resource deletes the thing that it has just created`,
-      shape: { polls },
-      steps: [{ ...MOVED, size }],
-      statuses: ['rolled back'],
-      users: [],
     },
     {
       name: `${how}: an adoption keeps the thing, even without RETAIN`,
@@ -362,7 +348,39 @@ const OWNERS: readonly Scenario[] = [
 const RETAINED_OLD: Deployment = { ...OLD, retain: true };
 const MOVED_UNMARKED: Deployment = { declares: '#from=Old/User,#retained', retain: true };
 
+/** @param moved the deployment that takes the thing of `old` */
+const listMissingThings = (old: Deployment, moved: Deployment): Scenario[] => [
+  {
+    name: 'a new environment fails with movedFrom, and deploys without it',
+    steps: [moved, {}, moved],
+    statuses: ['rolled back', 'ok', 'ok'],
+    users: [BOB],
+    reports:
+      /movedFrom expects "bob" to exist, but it does not\. Nothing was changed\. To move a thing, keep its old name\. A new resource, a new name, a new environment and a fresh local deployment need a deployment without movedFrom first\. If only some things exist, as in the retry of a nested stack, call it only on their resources\./,
+  },
+  {
+    name: 'a replacement fails until movedFrom has been removed in an earlier deployment',
+    steps: [old, moved, { ...moved, name: 'ann' }, OLD_DELETED, { name: 'ann' }, {}, { name: 'ann' }],
+    statuses: ['ok', 'ok', 'rolled back', 'ok', 'rolled back', 'ok', 'ok'],
+    users: [ANN],
+    reports: NOTHING_TO_MOVE,
+  },
+  {
+    name: 'an Update in place with movedFrom creates a missing thing again',
+    steps: [old, moved, 'deleted by hand', { ...moved, size: '2' }],
+    statuses: ['ok', 'ok', 'ok'],
+    users: ['#2 a/bob 2'],
+  },
+  {
+    name: 'movedFrom can be removed after the thing was deleted',
+    steps: [old, moved, OLD_DELETED, 'deleted by hand', {}],
+    statuses: ['ok', 'ok', 'ok', 'ok'],
+    users: ['#2 a/bob 1'],
+  },
+];
+
 const WITHOUT_MARKS: readonly Scenario[] = [
+  ...listMissingThings(RETAINED_OLD, MOVED_UNMARKED),
   {
     name: 'a resource takes the thing of a retained predecessor, also after a rollback, and then owns it',
     steps: [RETAINED_OLD, { ...MOVED_UNMARKED, siblingFails: true }, MOVED_UNMARKED, OLD_DELETED, {}, { name: 'ann' }],
@@ -441,7 +459,7 @@ const WITHOUT_MARKS: readonly Scenario[] = [
 
 export const NAMED_MOVES: readonly Scenario[] = [
   ...withShape(NAMED, [
-    ...forEachMark([...WITH_MARKS, ...ADOPTIONS]),
+    ...forEachMark([...WITH_MARKS, ...listMissingThings(OLD, { ...MOVED, retain: true }), ...ADOPTIONS]),
     ...FAILED_MOVES,
     ...RERUNS,
     ...OWNERS,

@@ -161,6 +161,7 @@ export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'py
     });
     addTask(stack, kit.Job.fromHandler(handler, { vpc, database: kit.JobDatabase.fromInstance(instance) }));
   },
+  notKept: (stack) => kit.Things.of(new cdk.aws_sns.Topic(stack, 'Events', { fifo: true })).keepLogicalIds('Old'),
   notMoved: (stack) => kit.Things.of(addThing(stack)).movedFrom({ path: 'Old' }),
   objectsArePruned: (stack) => {
     const bucket = new s3.Bucket(stack, 'Bucket');
@@ -230,6 +231,13 @@ export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'py
       outputs: { arn: kit.OutputType.STRING },
     }),
   uploadIsNotWatched: waitForUpload(true),
+  valueNotMoved: (stack) => {
+    const handler = kit.ProviderHandler.fromEntry(path.join(aFolder({ 'package.json': '{}', 'a.js': NAMED }), 'a.js'));
+    const properties = { name: 'bob', password: new cdk.aws_secretsmanager.Secret(stack, 'Password').secretArn };
+    const provider = aProvider(stack, { handler });
+    new kit.TypedCustomResource(stack, 'Bob', { provider, resourceType: 'Custom::User', properties });
+    kit.Things.of(stack).movedFrom({ stackName: 'Old' });
+  },
 };
 
 export const HARMLESS: readonly (readonly [string, ErrorId, Declare])[] = [

@@ -78,6 +78,12 @@ export function mayTake(
   return isOfOtherResource ? findPredecessor(request, id, mark) !== undefined : addsAdopt(request);
 }
 
+/** The Update that removes `movedFrom` counts, too, because its cleanup would still skip the shared thing. */
+export function isMoving(request: Request): boolean {
+  const { declared, oldDeclared } = getNamedMembers(request);
+  return [...declared, ...oldDeclared].some((entry) => entry.startsWith(MOVED_FROM));
+}
+
 /** A forgotten declaration must not take the thing of a later name. */
 function addsAdopt(request: Request): boolean {
   const { declared, oldDeclared } = getNamedMembers(request);

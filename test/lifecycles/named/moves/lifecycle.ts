@@ -67,6 +67,7 @@ export class Moves {
     const isNew = wanted?.logicalId !== old?.logicalId;
     const addsAdopt = wanted?.adopts === true && (isNew || !old?.adopts);
     const existing = wanted && service.find(wanted);
+    const thingsBefore = new Set(service.things);
     if (addsAdopt && this.exceptions.applyIf('adopts-live-thing', this.#mayAdoptFrom(other, own, existing))) return;
 
     const step = this.#restrict(drawn, own, wanted);
@@ -85,6 +86,13 @@ export class Moves {
     const addsMove = !isNew && wanted?.from !== undefined && wanted.from !== old?.from;
     if (addsMove && deployment.struck.some(({ kind }) => kind === 'cancel')) this.#sharedLate.add(target);
     if (addsAdopt && target?.creator === STRANGER) this.#offered.add(target);
+    // The predecessor would delete the real thing, or the cleanup would skip it.
+    const isMoving = (wanted?.from ?? (isNew ? undefined : old?.from)) !== undefined;
+    const needsOtherThing = isNew || wanted?.name !== old?.name;
+    if (isMoving && needsOtherThing && target && !thingsBefore.has(target)) {
+      return 'a resource with movedFrom has created a thing';
+    }
+
     const problem =
       this.#findTrespass(old, wanted) ?? (recovery.wasStuck ? this.#judgeStuckStack(own, wanted) : undefined);
 

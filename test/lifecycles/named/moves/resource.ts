@@ -48,7 +48,7 @@ export function declareResource(step: MoveStep, own: Side, other: Side, hasMark:
     name: isRenamed ? step.name : ((!hasMark && movesHere ? other.resource : usual)?.name ?? step.name),
     from,
     adopts,
-    retains: Boolean(step.retains || adopts || (!hasMark && (from !== undefined || own.isPredecessor))),
+    retains: Boolean(step.retains || adopts || from !== undefined || (!hasMark && own.isPredecessor)),
   };
 }
 

@@ -28,6 +28,7 @@ const SOURCES = {
   'both.py': python('NamedHandler(dict, replace_on=["name"])\nother = NamedHandler(dict, has_mark=False)', 'delete'),
   'long.py': python('NamedHandler(\n    dict,\n    replace_on=("name",),\n    has_mark=False,\n)', 'delete'),
   'applies.py': python('Handler(dict)', 'apply'),
+  'keeps.py': python('Handler(dict)', 'create', 'update'),
   'creates.py': python('Handler(dict)', 'create'),
 };
 

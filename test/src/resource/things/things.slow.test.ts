@@ -1,5 +1,6 @@
 /** What `movedFrom`, `adopt` and `rerunOn` write into the template, and what they reject. */
 import * as cdk from 'aws-cdk-lib';
+import { Template } from 'aws-cdk-lib/assertions';
 import { Construct } from 'constructs';
 import { aThing, getProvider, type Kind, synth } from './support';
 import * as kit from '../../../../src';
@@ -18,6 +19,12 @@ function aCall(scope: Construct, props: kit.AwsCallProps = {}): kit.AwsCall {
   const call = (action: string) => ({ service: 'SSM', action, parameters: { Name: 'a' } });
   const calls = { onCreate: call('putParameter'), onDelete: call('deleteParameter') };
   return new kit.AwsCall(scope, 'Call', { identity: ['a'], resources: ['*'], ...calls, ...props });
+}
+
+const LOOKUP = { service: 'SSM', action: 'getParameter', parameters: { Name: 'a' } };
+
+function aTask(scope: cdk.Stack, props: kit.DeployTaskProps = {}): kit.DeployTask {
+  return new kit.DeployTask(scope, 'Task', { job: kit.Job.lambdaFunction(aFunction(scope)), ...props });
 }
 
 describe('movedFrom', () => {
@@ -63,7 +70,7 @@ describe('movedFrom', () => {
         Things.of(aThing(shop, 'Orders', kind)).movedFrom({ stackName: 'Old' });
       });
 
-      expect([errors, dependencies, resources.Orders?.DeletionPolicy]).toEqual([[], [], 'Delete']);
+      expect([errors, dependencies, resources.Orders?.DeletionPolicy]).toEqual([[], [], 'Retain']);
     },
   );
 
@@ -131,12 +138,68 @@ describe('movedFrom', () => {
     ['a handler that is not named', (shop) => aThing(shop, 'Orders', 'updates.js')],
     ['an imported provider', (shop) => aThing(shop, 'Orders', 'imported')],
     ['an AwsCall', aCall],
-    ['a DeployTask', (shop) => new kit.DeployTask(shop, 'Task', { job: kit.Job.lambdaFunction(aFunction(shop)) })],
+    ['a task that runs once', (shop) => aTask(shop, { runs: kit.Runs.ONCE })],
+    ['a task with onDestroy', (shop) => aTask(shop, { onDestroy: kit.Job.lambdaFunction(aFunction(shop, 'Other')) })],
+    ['a call with only onCreate', (shop) => aCall(shop, { onDelete: undefined })],
+    ['a call that updates with another action', (shop) => aCall(shop, { onDelete: undefined, onUpdate: LOOKUP })],
+    ['a create without delete', (shop) => aThing(shop, 'Orders', 'creates.py')],
+    ['a create and an update without delete', (shop) => aThing(shop, 'Orders', 'keeps.py')],
     ['a nested stack below the scope', (shop) => (aThing(new cdk.NestedStack(shop, 'Data'), 'Orders'), shop)],
   ])('is an error for %s', (_, declare) => {
     expect(synth((shop) => Things.of(declare(shop)).movedFrom({ stackName: 'Old' })).errors).toEqual([
       'Shop: notMoved',
     ]);
+  });
+
+  test.each<[string, (shop: cdk.Stack) => unknown]>([
+    ['a task', aTask],
+    ['a task in a nested stack', (shop) => aTask(new cdk.NestedStack(shop, 'Data'))],
+    ['a lookup', (shop) => new kit.AwsCall(shop, 'Call', { onUpdate: LOOKUP, resources: ['*'] })],
+    [
+      'a call that repeats its onCreate',
+      (shop) => new kit.AwsCall(shop, 'Call', { onCreate: LOOKUP, onUpdate: LOOKUP, resources: ['*'] }),
+    ],
+    ['an apply', (shop) => aThing(shop, 'Orders', 'applies.js')],
+    ['an apply in Python', (shop) => aThing(shop, 'Orders', 'applies.py')],
+  ])('has nothing to move for %s without a deletion, and retains nothing', (_, declare) => {
+    const { errors, resources } = synth((shop, app) => {
+      getProvider(new cdk.Stack(app, 'Old'), 'marked.js');
+      declare(shop);
+      Things.of(shop).movedFrom({ stackName: 'Old' });
+    });
+
+    const retained = Object.values(resources).filter((resource) => resource.DeletionPolicy === 'Retain');
+    expect([errors, retained.filter(({ Properties }) => Properties?.ServiceToken)]).toEqual([[], []]);
+  });
+
+  test.each<Kind>(['marked.js', 'unmarked.js', 'marked.py', 'imported'])(
+    'retains a resource of %s under any policy, also if the old one is not in the app',
+    (kind) => {
+      const { resources } = synth((shop) => {
+        cdk.RemovalPolicies.of(shop).destroy();
+        Things.of(aThing(shop, 'Orders', kind)).movedFrom({ stackName: 'Old' });
+      });
+
+      expect(resources.Orders).toMatchObject(RETAINED);
+    },
+  );
+
+  test.each<[string, (app: cdk.App) => cdk.Stack, string]>([
+    ['a stage', (app) => new cdk.Stack(new cdk.Stage(app, 'Prod'), 'Old'), 'Prod-Old'],
+    ['a stackName prop', (app) => new cdk.Stack(app, 'Old', { stackName: 'legacy' }), 'legacy'],
+  ])('declares the real name of a stack with %s', (_, createOld, name) => {
+    let moved: Construct | undefined;
+    const { errors } = synth((_shop, app) => {
+      const old = createOld(app);
+      aThing(old, 'Orders');
+      moved = aThing(new cdk.Stack(old.node.scope, 'New'), 'Orders');
+      Things.of(moved).movedFrom({ stackName: 'Old' });
+    });
+
+    expect(errors).toEqual([]);
+    Template.fromStack(cdk.Stack.of(moved!)).hasResourceProperties('Custom::Thing', {
+      OutputNames: `#from=${name}/Orders`,
+    });
   });
 
   test('is an error for a thing whose ID the service assigns, even if the old resource is retained', () => {

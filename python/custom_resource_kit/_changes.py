@@ -58,6 +58,20 @@ def list_value_changes(wanted: Identity, before: Identity) -> list[Change]:
     return [change for name in list_changes(wanted.key, before.key) for change in _compare(wanted, before, name)]
 
 
+def list_other_values(observed: Mapping[str, object], wanted: Identity) -> list[str]:
+    """Lists the properties for which `read` has returned another value, under the field's or the stack's name."""
+    kind, parsed = type(wanted.properties), _simplify(wanted.properties)
+    passed_names = match_fields(kind, wanted.given) if list_field_names(kind) else {}
+
+    def differs(name: str, value: object) -> bool:
+        passed = passed_names.get(name) or name
+        key = find_key(observed, name) or find_key(observed, passed)
+        forms = (value, _simplify(wanted.given.get(passed, value)))
+        return key is not None and not any(_may_be_same(_simplify(observed[key]), form) for form in forms)
+
+    return [name for name, value in parsed.items() if differs(name, value)] if isinstance(parsed, dict) else []
+
+
 def _compare(wanted: Identity, before: Identity, name: str) -> Iterator[Change]:
     """:param name: that of a field, or with `replace_on="all"`, that of the stack's property"""
     kind, event = type(wanted.properties), wanted.event

@@ -9,6 +9,7 @@ from datetime import datetime, timezone
 from functools import cached_property
 from typing import Any
 
+from ._adoption import parse_adoption
 from ._deadline import compute_deadline
 from ._event import Event
 from ._failure import ResultError, report_failure
@@ -40,6 +41,7 @@ class Context:
         self.definition, self.functions, self.named = definition, definition.functions, definition.named
         self.event, self.lambda_context = event, lambda_context
         self.current_id = split_physical_id(event.physical_id)[0]
+        self.adoption = parse_adoption(event)
         self.deadline = compute_deadline(lambda_context, event.expires_at)
 
     @cached_property
@@ -73,6 +75,7 @@ class Context:
             idempotency_token=event.idempotency_token,
             deadline=datetime.fromtimestamp(self.deadline, timezone.utc),
             lambda_context=self.lambda_context,
+            _adoption=self.adoption,
             _wanted=self.wanted,
             _before=self.before,
             _may_wait=getattr(self.lambda_context, "may_wait", True) is not False,

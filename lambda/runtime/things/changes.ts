@@ -70,8 +70,12 @@ export function lacksValue(observed: Properties | undefined, change: Change, val
   if (!showsValue(observed, change)) return change.hadDefault;
 
   const { path, now } = change;
-  const actual = simplify(pick(observed, path));
-  return ![now, pick(validated, path) ?? now].some((wanted) => mayBeSame(actual, simplify(wanted)));
+  return ![now, pick(validated, path) ?? now].some((wanted) => hasValue(pick(observed, path), wanted));
+}
+
+/** Whether a value from `read` may be the wanted one. Any value is, if none is wanted. */
+export function hasValue(actual: unknown, wanted: unknown): boolean {
+  return mayBeSame(simplify(actual), simplify(wanted));
 }
 
 /** A service may add members, reorder a list, and respell a string. */

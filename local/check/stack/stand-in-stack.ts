@@ -68,8 +68,8 @@ export class StandInStack {
 
 /** With `adopt` or `movedFrom`, a handler would put the check's mark on an existing thing, and delete no new one. */
 function dropDeclarations<T extends ResourceRequest>(request: T): T {
-  const { outputs, declared } = parseOutputNames(request.properties.OutputNames);
-  if (declared.length === 0) return request;
+  const { outputs, declared, id } = parseOutputNames(request.properties.OutputNames);
+  if (declared.length === 0 && id === undefined) return request;
   return { ...request, properties: { ...request.properties, OutputNames: outputs.join(',') } };
 }
 

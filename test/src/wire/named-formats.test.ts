@@ -1,7 +1,7 @@
 /** Deployed things have these IDs and marks, so never change a vector. The Python module's tests read the same file. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ADOPT, MOVED_FROM, OLD_IS_RETAINED, parseOutputNames } from '../../../src/wire/declarations';
+import { ADOPT, MOVED_FROM, OLD_IS_RETAINED, parseOutputNames, TAKES_ID } from '../../../src/wire/declarations';
 import { formatNamedId } from '../../../src/wire/named-id';
 import {
   ADOPTED,
@@ -49,7 +49,7 @@ test('the marks of defineHandler are plain, also those of an earlier stack with 
 });
 
 test('the bindings and entries of moves and adoptions are frozen', () => {
-  expect({ SHARED, ADOPTED, ADOPT, MOVED_FROM, OLD_IS_RETAINED }).toEqual(constants);
+  expect({ SHARED, ADOPTED, ADOPT, MOVED_FROM, OLD_IS_RETAINED, TAKES_ID }).toEqual(constants);
 });
 
 test.each(outputNames)('the OutputNames $sent declare $declared', ({ sent, ...parsed }) => {

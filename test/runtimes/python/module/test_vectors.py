@@ -71,6 +71,7 @@ def test_output_names_have_the_same_declarations(vector: dict[str, Any]) -> None
 
     assert [*_wire.parse_output_names(sent)] == vector["outputs"]
     assert [*_wire.parse_output_names(sent, are_declarations=True)] == vector["declared"]
+    assert _wire.parse_declared_id(sent) == vector.get("id")
 
 
 def test_the_constants_are_the_same() -> None:

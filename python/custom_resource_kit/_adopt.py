@@ -1,0 +1,88 @@
+"""Takes the thing whose ID `adopt` or `movedFrom` declares. `read` and `update` take the place of `create`.
+
+_adoption.py chooses the marks, and lambda/runtime/methods/adopt.ts has the same table.
+
+| if                                                          | the request                |
+|-------------------------------------------------------------|----------------------------|
+| the ID is empty, or `read` finds nothing                    | fails, and changes nothing |
+| `read` returns another resource's mark                      | the same                   |
+| it has a `mark` or calls `owns`, but no `update` can store  | the same                   |
+| it reports another value. A move compares only `replace_on` | the same                   |
+| `update` returns another ID                                 | fails                      |
+| otherwise                                                   | takes the thing            |
+
+The thing is never recorded as created, so no failure deletes it. Until the call is removed, every Delete is skipped.
+An Update that would leave the thing behind fails, also the one that removes the call (_operation.py).
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from ._changes import list_other_values
+from ._context import Context
+from ._failure import RequestError
+from ._request import ReadResult, Result
+from ._response import expect_result, find_id
+
+UNCHANGED = "Nothing was changed."
+REMOVE_THE_CALL = "Remove the call of adopt or movedFrom, and deploy that before this change."
+_CHECK_THE_ID = "Check the ID, which may differ in each environment."
+
+
+def adopt_thing(context: Context, thing_id: str) -> Result:
+    if not thing_id:
+        raise RequestError(f"The ID to adopt is empty. {UNCHANGED} Pass an ID, or remove the call to get a new thing.")
+
+    found = _read_adoptable(context, thing_id)
+    if "update" not in context.functions:
+        return Result(outputs=found.outputs, no_echo=found.no_echo)
+
+    # An `update` that sends only the changes must send every value.
+    request = replace(context.build_request(thing_id), changed=tuple(context.wanted.values))
+    returned = context.functions["update"](request)
+
+    returned_id = find_id(returned) or (request._checkpoints or [thing_id])[-1]
+    if returned_id != thing_id:
+        raise RequestError(
+            f'The handler returned the ID "{returned_id}" for "{thing_id}". If that is the same thing, adopt it by '
+            "that ID. Otherwise, delete it, and let the handler change the thing that physical_resource_id names."
+        )
+    return expect_result(context.name("update"), returned)
+
+
+def _read_adoptable(context: Context, thing_id: str) -> ReadResult:
+    request = context.build_request(thing_id)
+    found = context.call_read(request)
+    if found is None:
+        raise RequestError(
+            f'read did not find "{thing_id}". {UNCHANGED} {_CHECK_THE_ID} For a new thing, remove the call.'
+        )
+
+    if not context.adoption.owns(found.mark):
+        raise RequestError(
+            f'"{thing_id}" has the mark of another resource, {found.mark}. {UNCHANGED} {_CHECK_THE_ID} '
+            "To take the thing from that resource, call movedFrom. If that resource is gone, remove the mark."
+        )
+
+    # A `delete` that tests the mark would later skip the thing.
+    uses_marks = found.mark is not ... or bool(request._tested_marks)
+    if uses_marks and "update" not in context.functions:
+        raise RequestError(
+            f'The handler uses marks, but has no update function to store one on "{thing_id}". {UNCHANGED} '
+            "Add that function."
+        )
+
+    # An ID from another environment may be that of a stranger's thing here. That of a predecessor is known to be right.
+    replace_on = context.definition.replace_on
+    compares_all = replace_on == "all" or not context.adoption.is_move
+    others = [
+        one for one in list_other_values(found.properties or {}, context.wanted) if compares_all or one in replace_on
+    ]
+    if others:
+        raise RequestError(
+            f'"{thing_id}" has another {" and ".join(others)} than the stack declares. {UNCHANGED} {_CHECK_THE_ID} '
+            "If it is right, declare the thing's values, and change them in a later deployment."
+        )
+
+    return found

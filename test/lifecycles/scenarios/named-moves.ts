@@ -409,7 +409,7 @@ const WITHOUT_MARKS: readonly Scenario[] = [
     name: 'a Create with adopt takes nothing, because it may stem from a renamed construct',
     steps: [{}, { ...ADOPTS, logicalId: 'Renamed', size: '2' }],
     ...BOB_STAYS,
-    reports: /adopt takes a thing only in an Update/,
+    reports: /Only if no resource has ever managed it/,
   },
   {
     name: 'a new host name fails until adopt is added, also after a rollback',

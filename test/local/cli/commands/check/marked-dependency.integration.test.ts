@@ -1,7 +1,7 @@
 /** What `check` does to the thing of a dependency whose handler marks it. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { App, CustomResource, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { App, CfnResource, CustomResource, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { ProviderHandler, ResourceProvider, Things, TypedCustomResource } from '../../../../../src';
 import { acknowledge } from '../../../../support/acknowledge';
@@ -23,11 +23,13 @@ interface Variation {
   readonly stackName?: string;
   readonly removalPolicy?: RemovalPolicy;
   readonly adopts?: boolean;
+  readonly outputNames?: string;
   /** Whether the checked resource also depends on a resource with the same properties and no marks. */
   readonly hasTwin?: boolean;
 }
 
-function synthesize({ stackName = 'Shop', removalPolicy, adopts = false, hasTwin = false }: Variation = {}): string {
+function synthesize(variation: Variation = {}): string {
+  const { stackName = 'Shop', removalPolicy, adopts = false, outputNames, hasTwin = false } = variation;
   const app = new App();
   const stack = new Stack(app, stackName);
   acknowledge(stack, 'mayTakeOver');
@@ -40,6 +42,8 @@ function synthesize({ stackName = 'Shop', removalPolicy, adopts = false, hasTwin
     removalPolicy,
   });
   if (adopts) Things.of(parent).adopt();
+  const resource = parent.node.findAll().find(CfnResource.isCfnResource);
+  if (outputNames !== undefined) resource?.addPropertyOverride('OutputNames', outputNames);
 
   const { functionArn: serviceToken } = new lambda.Function(stack, 'Function', {
     code: lambda.Code.fromInline(RESPOND),
@@ -89,6 +93,12 @@ test.each([RemovalPolicy.DESTROY, RemovalPolicy.RETAIN])(
     expect(await deploy(app)).toMatchObject({ code: 0 });
   },
 );
+
+test('a dependency that declares the ID of an existing thing gets a new one instead', async () => {
+  const { code } = await runCli(listWords(synthesize({ outputNames: '#id=17' })));
+
+  expect([code, readdirSync(folder)]).toEqual([0, []]);
+});
 
 test('a thing that the check is creating at Ctrl+C is deleted', async () => {
   const { code, stdout } = await interrupt(synthesize());

@@ -163,6 +163,7 @@ export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'py
   },
   notKept: (stack) => kit.Things.of(new cdk.aws_sns.Topic(stack, 'Events', { fifo: true })).keepLogicalIds('Old'),
   notMoved: (stack) => kit.Things.of(addThing(stack)).movedFrom({ path: 'Old' }),
+  notRerun: (stack) => (addThing(stack), kit.Things.of(stack).rerunOn([1])),
   objectsArePruned: (stack) => {
     const bucket = new s3.Bucket(stack, 'Bucket');
     new BucketDeployment(stack, 'Files', { destinationBucket: bucket, sources: [Source.asset(SITE)] });

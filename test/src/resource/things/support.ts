@@ -4,6 +4,7 @@ import { type App, type AppProps, Stack } from 'aws-cdk-lib';
 import type { Construct } from 'constructs';
 import * as kit from '../../../../src';
 import type { ResolvedResource } from '../../../../src/private/template-graph';
+import { aFunction } from '../../deploy-task/support';
 import { aFolder, anApp } from '../../support';
 
 const define = (call: string): string => `exports.handler = require('cdk-custom-resource-kit/runtime').${call};`;
@@ -21,6 +22,7 @@ const SOURCES = {
   'unmarked.js': named('hasMark: false,'),
   'applies.js': define('defineHandler({ apply() {} })'),
   'updates.js': define("defineHandler({ replaceOn: ['name'], create() {}, read() {}, update() {}, delete() {} })"),
+  'overwrites.js': define('defineHandler({ apply() {}, delete() {} })'),
   'assigned.js': define('defineHandler({ neverShared: true, create() {}, update() {}, delete() {} })'),
   'replaces.js': define("defineHandler({ neverShared: true, create() {}, update: 'replace', read() {}, delete() {} })"),
   'marked.py': python('NamedHandler(dict, replace_on=["name"])', 'find', 'apply', 'delete'),
@@ -28,11 +30,12 @@ const SOURCES = {
   'both.py': python('NamedHandler(dict, replace_on=["name"])\nother = NamedHandler(dict, has_mark=False)', 'delete'),
   'long.py': python('NamedHandler(\n    dict,\n    replace_on=("name",),\n    has_mark=False,\n)', 'delete'),
   'applies.py': python('Handler(dict)', 'apply'),
+  'reads.py': python('Handler(dict)', 'create', 'update', 'read', 'delete'),
   'keeps.py': python('Handler(dict)', 'create', 'update'),
   'creates.py': python('Handler(dict)', 'create'),
 };
 
-export type Kind = keyof typeof SOURCES | 'imported';
+export type Kind = keyof typeof SOURCES | 'imported' | 'relayed';
 
 const entries = new Map<string, string>();
 
@@ -43,6 +46,8 @@ export function getHandler(kind: keyof typeof SOURCES): kit.ProviderHandler {
 }
 
 export function getProvider(scope: Construct, kind: Kind): kit.IResourceProvider {
+  if (kind === 'relayed')
+    return new kit.RelayProvider(scope, 'Relay', { handler: aFunction(Stack.of(scope), 'Relayed') });
   if (kind !== 'imported') return kit.ResourceProvider.getOrCreate(scope, kind, { handler: getHandler(kind) });
   const serviceToken = `arn:aws:lambda:${Stack.of(scope).region}:111122223333:function:things`;
   return kit.ResourceProvider.fromResourceProviderAttributes(scope, 'Imported', { serviceToken });

@@ -83,7 +83,7 @@ describe('movedFrom', () => {
     expect(synth(declare, { context: { 'aws:cdk:bundling-stacks': [] } }).errors).toEqual([]);
   });
 
-  test.each<Kind>(['unmarked.js', 'unmarked.py', 'updates.js', 'imported'])(
+  test.each<Kind>(['unmarked.js', 'unmarked.py', 'overwrites.js', 'imported'])(
     'retains a resource of %s, and deploys it after the retained old one',
     (kind) => {
       const { errors, dependencies, resources } = synth((shop, app) => {
@@ -202,7 +202,41 @@ describe('movedFrom', () => {
     });
   });
 
-  test('is an error for a thing whose ID the service assigns, even if the old resource is retained', () => {
+  test.each<Kind>(['updates.js', 'replaces.js', 'reads.py'])("passes %s the retained old resource's ID", (kind) => {
+    const { errors, dependencies, resources } = synth((shop, app) => {
+      aThing(new cdk.Stack(app, 'Old'), 'Orders', kind, RETAIN);
+      const things = Things.of(aThing(shop, 'Orders', kind, { outputs: { url: kit.OutputType.STRING } }));
+      if (kind !== 'replaces.js') things.rerunOn([1]);
+      things.movedFrom({ stackName: 'Old' });
+    });
+
+    expect([errors, dependencies, resources.Orders]).toMatchObject([[], ['Old'], RETAINED]);
+    expect(JSON.stringify(resources.Orders?.Properties?.OutputNames)).toMatch(
+      /"url,#from=Old\/Orders,#retained,#id=",\{.*OutputRefOrders.*\}(,",#rerun=\w+")?\]/,
+    );
+  });
+
+  test('leaves the ID that adopt declares', () => {
+    const { resources } = synth((shop, app) => {
+      aThing(new cdk.Stack(app, 'Old'), 'Orders', 'updates.js', RETAIN);
+      const things = Things.of(aThing(shop, 'Orders', 'updates.js'));
+      things.movedFrom({ stackName: 'Old' });
+      things.adopt({ id: '7' });
+    });
+
+    expect(resources.Orders?.Properties?.OutputNames).toBe('#from=Old/Orders,#retained,#id=7');
+  });
+
+  test('takes no ID from a resource that is not retained', () => {
+    const { errors, resources } = synth((shop, app) => {
+      aThing(new cdk.Stack(app, 'Old'), 'Orders', 'updates.js');
+      Things.of(aThing(shop, 'Orders', 'updates.js')).movedFrom({ stackName: 'Old' });
+    });
+
+    expect([errors, resources.Orders?.Properties?.OutputNames]).toEqual([['Shop: notMoved'], '#from=Old/Orders']);
+  });
+
+  test('is an error for an assigned ID without read, even if the old resource is retained', () => {
     const { errors } = synth((shop, app) => {
       aThing(new cdk.Stack(app, 'Old'), 'Orders', 'assigned.js', RETAIN);
       Things.of(aThing(shop, 'Orders', 'assigned.js')).movedFrom({ stackName: 'Old' });
@@ -297,8 +331,60 @@ describe('adopt', () => {
     expect(resources.Orders).toMatchObject({ ...RETAINED, Properties: { OutputNames: '#adopt' } });
   });
 
-  test.each<Kind>(['updates.js', 'applies.py', 'imported'])('is an error for %s', (kind) => {
-    expect(synth((shop) => Things.of(aThing(shop, 'Orders', kind)).adopt()).errors).toEqual(['Shop: unfitHandler']);
+  test.each<[Kind, kit.AdoptOptions, string]>([
+    ['updates.js', { id: 'eu,7' }, '#id=eu,7'],
+    ['reads.py', { id: '7' }, '#id=7'],
+    ['unmarked.js', { handMade: true }, '#adopt,#retained'],
+    ['unmarked.py', { handMade: true }, '#adopt,#retained'],
+    ['unmarked.js', { handMade: false }, '#adopt'],
+  ])('on %s with %j declares %s, and retains the resource', (kind, options, OutputNames) => {
+    const { errors, resources } = synth((shop) => Things.of(aThing(shop, 'Orders', kind)).adopt(options));
+
+    expect([errors, resources.Orders]).toMatchObject([[], { ...RETAINED, Properties: { OutputNames } }]);
+  });
+
+  test('takes an ID that is a token', () => {
+    const { errors, resources } = synth((shop) =>
+      Things.of(aThing(shop, 'Orders', 'updates.js')).adopt({ id: new cdk.CfnParameter(shop, 'Id').valueAsString }),
+    );
+
+    expect([errors, resources.Orders?.Properties?.OutputNames]).toEqual([
+      [],
+      { 'Fn::Join': ['', ['#id=', { Ref: 'Id' }]] },
+    ]);
+  });
+
+  test.each<[Kind, kit.AdoptOptions]>([
+    ['updates.js', {}],
+    ['applies.py', {}],
+    ['imported', {}],
+    ['relayed', {}],
+    ['relayed', { id: '7' }],
+    ['marked.js', { id: '7' }],
+    ['marked.py', { id: '7' }],
+    ['assigned.js', { id: '7' }],
+    ['keeps.py', { id: '7' }],
+    ['marked.js', { handMade: true }],
+    ['updates.js', { handMade: true }],
+  ])('is an error for %s with %j', (kind, options) => {
+    const { errors } = synth((shop) => Things.of(aThing(shop, 'Orders', kind)).adopt(options));
+
+    expect(errors).toEqual(['Shop: unfitHandler']);
+  });
+
+  test.each<[unknown, string]>([
+    ['7', 'adopt takes an object'],
+    [7, 'adopt takes an object'],
+    [{ ID: '7' }, 'adopt takes an object'],
+    [{ id: '7', handMade: true }, 'either id, or'],
+    [{ handMade: 'true' }, 'true or false'],
+    [{ id: 7 }, 'must be a string'],
+    [{ id: '' }, 'not empty'],
+    [{ id: '7~~a' }, 'has no "~~"'],
+  ])('rejects %j', (options, words) => {
+    expect(() => synth((shop) => Things.of(aThing(shop, 'Orders', 'updates.js')).adopt(options as never))).toThrow(
+      words,
+    );
   });
 
   test('is rejected for an AwsCall, and for several resources', () => {
@@ -351,6 +437,7 @@ describe('rerunOn', () => {
     ['updates.js', []],
     ['marked.py', []],
     ['applies.py', []],
+    ['relayed', []],
     ['replaces.js', ['Shop: unfitHandler']],
     ['creates.py', ['Shop: unfitHandler']],
     ['imported', ['Shop: unfitHandler']],
@@ -390,6 +477,37 @@ describe('rerunOn', () => {
     [[new Date(0)], 'rerunOn[0]'],
   ])('rejects %j', (values, words) => {
     expect(() => rerun(() => values)).toThrow(words);
+  });
+
+  test('on a stack reaches each later resource that updates in place, and warns of the others', () => {
+    const kinds: Kind[] = ['marked.js', 'applies.py', 'replaces.js', 'relayed', 'imported'];
+    const { errors, warnings, resources } = synth((shop) => {
+      Things.of(shop).rerunOn([2]);
+      kinds.forEach((kind, index) => aThing(shop, `Thing${index}`, kind));
+      aCall(shop);
+    });
+
+    const reached = Object.keys(resources).filter((id) => JSON.stringify(resources[id]).includes('#rerun='));
+    expect([errors, reached, warnings]).toEqual([[], ['Thing0', 'Thing1'], Array(4).fill('Shop: notRerun')]);
+  });
+
+  test('on a parent is an error if it reaches nothing, and never reaches a relayed function', () => {
+    const { errors, resources } = synth((shop) => (aThing(shop, 'Key', 'relayed'), Things.of(shop).rerunOn([2])));
+
+    expect([errors, resources.Key?.Properties?.OutputNames]).toEqual([['Shop: notRerun'], undefined]);
+  });
+
+  test("on a parent is an error for another stack's value", () => {
+    const { errors } = synth((shop, app) => {
+      aThing(shop, 'Orders');
+      Things.of(shop).rerunOn([new cdk.aws_sqs.Queue(new cdk.Stack(app, 'Other'), 'Q').queueUrl]);
+    });
+
+    expect(errors).toEqual(['Shop: rerunOnOtherStack']);
+  });
+
+  test('is rejected outside a stack', () => {
+    expect(() => synth((_shop, app) => Things.of(app).rerunOn([1]))).toThrow('Call it on each stack.');
   });
 
   test('points an AwsCall to its own prop', () => {

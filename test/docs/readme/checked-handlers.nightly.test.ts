@@ -104,7 +104,8 @@ test('oauth-client.handler.ts passes the check', async () => {
         const clientId = randomUUID();
         return things.put(clientId, { ...settings, description, clientId, clientSecret: randomUUID() });
       },
-      updateClient: async (id: string, settings: Fields) => things.change(id, settings),
+      updateClient: async (id: string, settings: Fields, description: string) =>
+        things.change(id, { ...settings, description }),
       grant: async (id: string, scope: string) => things.change(id, { scope }),
       deleteClient: remove,
     },

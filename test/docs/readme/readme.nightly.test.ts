@@ -26,10 +26,10 @@ const FIXTURE = readFileSync(path.join(ROOT, 'rosetta', 'default.ts-fixture'), '
 /** The modules that the sample handlers import, and that their readers would write. */
 const USER_MODULES = {
   'oauth-api.ts': `
-    type Client = { readonly clientId: string; readonly clientSecret: string; readonly description: string };
+    type Client = { readonly clientId: string; readonly clientSecret: string; readonly description: string; readonly redirectUri: string };
     export declare function listClients(): Promise<Client[]>;
     export declare function createClient(properties: { readonly redirectUri: string }, description: string): Promise<Client>;
-    export declare function updateClient(clientId: string, properties: { readonly redirectUri: string }): Promise<Client>;
+    export declare function updateClient(clientId: string, properties: { readonly redirectUri: string }, description: string): Promise<Client>;
     export declare function findClient(clientId: string): Promise<Client | undefined>;
     export declare function grant(clientId: string, scope: string): Promise<void>;
     export declare function deleteClient(clientId: string): Promise<void>;`,

@@ -1,5 +1,6 @@
 /** Follows docs/operate/renaming.md, and the advice in the messages about a taken name or a call of `Things`. */
 import { Fn, NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
 import { Queue } from 'aws-cdk-lib/aws-sqs';
 import { Construct } from 'constructs';
@@ -16,7 +17,7 @@ import {
   World,
 } from './renaming-support';
 import { succeeded } from '../../../local';
-import { Things } from '../../../src';
+import { RelayProvider, Things, TypedCustomResource, type TypedCustomResourceProps } from '../../../src';
 import { removeTemporaryFolders } from '../../src/support';
 import { acknowledge } from '../../support/acknowledge';
 
@@ -295,17 +296,16 @@ describe('a thing without a mark', () => {
     await world.expectOwner('Shop');
   });
 
-  test('is adopted through a placeholder, which stays', async () => {
+  test('is adopted in a Create only with handMade', async () => {
+    const handMade = { Shop: (stack: Stack) => follow('handMade', { membership: addBob(stack, { kind }) }) };
     world.edit(KEPT);
-    expect(await world.fail({ Shop: adopting({ kind }) })).toContain('adopt takes a thing only in an Update');
+    expect(await world.fail({ Shop: adopting({ kind }) })).toContain('call adopt({ handMade: true })');
 
-    await world.deploy({ Shop: bob({ kind, name: 'placeholder' }) });
-    await world.rollBack({ Shop: adopting({ kind }) });
-    await world.deploy({ Shop: adopting({ kind }) });
+    await world.rollBack(handMade);
+    await world.deploy(handMade);
     await world.deploy({ Shop: bob({ kind }) });
 
     await world.expectOwner('Shop');
-    expect(world.read('db1/placeholder')).toBeDefined();
   });
 
   test('that was missing is kept under a new host name, and then adopted', async () => {
@@ -497,6 +497,51 @@ describe('an error of synthesis', () => {
 
     expect(() => synthesize({ Shop: adopting() })).not.toThrow();
   });
+});
+
+test('rerunOn on a stack repairs its resources', async () => {
+  await world.start({ Shop: bob() });
+  world.edit({ role: 'admin' });
+
+  await world.deploy({ Shop: (stack) => (follow('rerunOn', { bob: stack }), addBob(stack)) });
+
+  expect(world.read()).toMatchObject({ ...KEPT, role: 'reader' });
+});
+
+test('a relayed function adopts a thing in its Create, as the error of adopt advises', async () => {
+  const code = `const fs = require('node:fs');
+    exports.handler = async ({ RequestType, PhysicalResourceId, ResourceProperties: { existingId } }) => {
+      const id = PhysicalResourceId ?? existingId;
+      const file = process.env.SERVERS + '/db1/' + id;
+      if (RequestType === 'Delete') fs.rmSync(file);
+      else fs.accessSync(file);
+      return { PhysicalResourceId: id };
+    };`;
+  const relay = (props: Partial<TypedCustomResourceProps>) => (stack: Stack) => {
+    const source = {
+      runtime: lambda.Runtime.NODEJS_22_X,
+      handler: 'index.handler',
+      code: lambda.Code.fromInline(code),
+    };
+    const provider = new RelayProvider(stack, 'Relay', { handler: new lambda.Function(stack, 'Function', source) });
+    return new TypedCustomResource(stack, 'Bob', {
+      provider,
+      resourceType: 'Custom::User',
+      neverShared: true,
+      ...props,
+    });
+  };
+  const taking = { Shop: relay({ properties: { existingId: 'bob' }, ...RETAINED }) };
+  world.edit(KEPT);
+  expect(() => synthesize({ Shop: (stack) => Things.of(relay({})(stack)).adopt({ id: 'bob' }) })).toThrow(
+    "pass the thing's ID as a property",
+  );
+
+  await world.rollBack(taking);
+  await world.deploy(taking);
+  await world.deploy({ Shop: relay({}) });
+
+  await world.expectOwner('Shop');
 });
 
 test("the page quotes the guard's reason", async () => {

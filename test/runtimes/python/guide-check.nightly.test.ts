@@ -30,7 +30,7 @@ const CASES = [
     file: 'oauth_client.py',
     service: 'oauth.py',
     output: 'client_id',
-    properties: { realm: 'shop', scopes: ['read'] },
+    properties: { realm: 'shop', name: 'web', scopes: ['read'] },
     examples: [{ scopes: ['read', 'write'] }, { realm: 'blog' }],
   },
   {

@@ -128,7 +128,7 @@ def test_the_topic_of_another_owner_is_neither_overwritten_nor_deleted() -> None
 
 def test_without_read_a_client_that_was_deleted_by_hand_leaves_the_stack_stuck() -> None:
     resource = LocalResource(load_without_read().handler)
-    import_module("oauth").delete(resource.create(realm="shop", scopes=[])["client_id"])
+    import_module("oauth").delete(resource.create(realm="shop", name="web", scopes=[])["client_id"])
 
     with pytest.raises(StackStuck):
         resource.update(scopes=["read"])
@@ -137,12 +137,12 @@ def test_without_read_a_client_that_was_deleted_by_hand_leaves_the_stack_stuck()
 def test_with_read_a_client_that_was_deleted_by_hand_does_not_leave_the_stack_stuck() -> None:
     oauth, sample = import_module("oauth"), import_module("oauth_client")
     resource = LocalResource(sample.handler)
-    oauth.delete(resource.create(realm="shop", scopes=[])["client_id"])
+    oauth.delete(resource.create(realm="shop", name="web", scopes=[])["client_id"])
 
     with pytest.raises(DeploymentFailed, match="seems to be gone"):
         resource.update(scopes=["read"])
     resource.delete()
-    resource.create(realm="shop", scopes=["read"])
+    resource.create(realm="shop", name="web", scopes=["read"])
 
     assert len(oauth.list_clients("shop")) == 1
 
@@ -168,7 +168,7 @@ def test_a_checkpoint_deletes_the_client_but_an_adopted_one_stays(monkeypatch: p
 
     for realm in ("shop", "blog"):
         with pytest.raises(DeploymentFailed):
-            resource.create(realm=realm, scopes=[])
+            resource.create(realm=realm, name="web", scopes=[])
 
     assert (oauth.list_clients("shop"), [one["id"] for one in oauth.list_clients("blog")]) == ([], [retained])
 
@@ -268,7 +268,7 @@ def test_an_existing_client_is_replaced_once_it_has_read() -> None:
     oauth, sample = import_module("oauth"), load_without_read()
     oauth.create("client-7", realm="shop", description="")
     resource = LocalResource(sample.handler)
-    resource.import_thing("client-7", realm="shop", scopes=[])
+    resource.import_thing("client-7", realm="shop", name="web", scopes=[])
     with pytest.raises(DeploymentFailed, match="Cannot determine whether"):
         resource.update(realm="blog")
     assert (oauth.find("client-7")["realm"], oauth.list_clients("blog")) == ("shop", [])
@@ -281,7 +281,7 @@ def test_an_existing_client_is_replaced_once_it_has_read() -> None:
 
 RENAMES: dict[str, tuple[dict[str, object], dict[str, object]]] = {
     "after": ({"name": "a", "retention_days": 1}, {"name": "b"}),
-    "oauth_client": ({"realm": "a", "scopes": []}, {"realm": "b"}),
+    "oauth_client": ({"realm": "a", "name": "web", "scopes": []}, {"realm": "b"}),
     "search_index": ({"dimension": 1}, {"dimension": 2}),
     "topic": ({"name": "a"}, {"name": "b"}),
 }

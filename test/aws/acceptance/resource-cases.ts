@@ -8,6 +8,7 @@ import { type Case, DATA, OUTPUT, type Place, REPLACED, THING } from './case';
 import { createFunction } from './function';
 import * as kit from 'cdk-custom-resource-kit';
 
+const ASSIGNED_HANDLER = path.join(__dirname, 'handlers', 'assigned.handler.ts');
 const MARKED_HANDLER = path.join(__dirname, 'handlers', 'marked.handler.ts');
 const UNMARKED_HANDLER = path.join(__dirname, 'handlers', 'unmarked.handler.ts');
 const NODE_HANDLER = path.join(__dirname, 'handlers', 'object.handler.ts');
@@ -31,7 +32,7 @@ exports.handler = async (event) => {
   else return { PhysicalResourceId: Key, Pending: 'begun' };
 };`;
 
-type ThingProps = Pick<kit.TypedCustomResourceProps, 'provider' | 'properties' | 'outputs'>;
+type ThingProps = Pick<kit.TypedCustomResourceProps, 'provider' | 'properties' | 'outputs' | 'removalPolicy'>;
 
 function declareThing(
   stack: Stack,
@@ -114,6 +115,23 @@ export const RESOURCE_CASES: readonly Case[] = [
       const properties = { host: place.version === '1' ? 'old' : 'new' };
       const thing = declareThing(stack, place, { provider: createProvider(stack, UNMARKED_HANDLER), properties });
       if (place.version === '2') kit.Things.of(thing).adopt();
+      return thing;
+    },
+  },
+  {
+    id: 'adoption',
+    ...CHEAP,
+    // The rollback of version 3 restores `adopt`, which retains the thing.
+    expected: { ...THING, delete: ['2'] },
+    define: (stack, place) => {
+      // Version 1 leaves an object without a mark, as a person would.
+      if (place.version === '1') {
+        const props = { provider: createProvider(stack, NODE_HANDLER), removalPolicy: RemovalPolicy.RETAIN };
+        return declareThing(stack, place, props, 'HandMade');
+      }
+
+      const thing = declareThing(stack, place, { provider: createProvider(stack, ASSIGNED_HANDLER) });
+      if (place.version === '2') kit.Things.of(thing).adopt({ id: `${place.prefix}thing` });
       return thing;
     },
   },

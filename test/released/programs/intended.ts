@@ -5,4 +5,18 @@ export interface Intended {
   readonly reason: string;
 }
 
-export const INTENDED: readonly Intended[] = [];
+export const INTENDED: readonly Intended[] = [
+  {
+    place: 'oauth-client/Shop.template.json Resources.CustomResourceKitResponderRenameGuardA265B4D7',
+    reason: 'The guard lists a resource with neverShared, so the stack gets its first guard.',
+  },
+  {
+    place:
+      'oauth-client/Shop.template.json Resources.CustomResourceKitResponderPolicyD3624FA8.Properties.PolicyDocument.Statement.1',
+    reason: "For the guard, the responder may read the stack's status.",
+  },
+  {
+    place: 'oauth-client/Shop.template.json Resources.Client.DependsOn',
+    reason: 'The resource waits for the guard, and gets no request.',
+  },
+];

@@ -23,7 +23,7 @@ interface Options {
 const IS_RELAYED = spellNames(
   "A relayed function cannot adopt, because nothing could check its thing. Instead, pass the thing's ID as a property, " +
     'and let the function check that thing in its Create, and return its ID. Until that is deployed, keep RETAIN as ' +
-    'the removalPolicy, or a rollback deletes the thing.',
+    'the removalPolicy, and deploy with rollback on. Otherwise, a rollback deletes the thing.',
 );
 
 export function adoptThing(declarations: Declarations, options: Options): void {

@@ -1,9 +1,9 @@
 /** Reports the moves that the templates show to be harmful. It renders resources, so it runs during validation. */
-import { CfnElement, CfnResource, Stack } from 'aws-cdk-lib';
+import { CfnResource } from 'aws-cdk-lib';
 import { Declarations, listDeclarations } from './declarations';
 import { findMovedScope, Move } from './old-place';
 import { spellNames } from '../../private/checks';
-import { waitsInFinalOrder } from '../../private/dependencies';
+import { findRootStack, waitsInFinalOrder } from '../../private/dependencies';
 import { findResourceReferences, resolveResource } from '../../private/template-graph';
 import { addWarningInValidation } from '../../private/warnings';
 import { stripReservedProperties } from '../../wire/property-types';
@@ -50,7 +50,7 @@ export function rejectNewValues({ resource, scope }: Declarations, move: Move, o
 
 export function rejectCycle({ resource, scope }: Declarations, { from }: Move): void {
   const nested = from.stack?.nestedStackResource;
-  if (nested === undefined || listStacks(resource).some((stack) => stack === from.stack)) return;
+  if (nested === undefined || resource.node.scopes.some((one) => one === from.stack)) return;
 
   if (waitsInFinalOrder(nested, resource)) addWarningInValidation(scope, 'notMoved', IS_CIRCULAR);
 }
@@ -61,12 +61,10 @@ function isCreatedAnew(used: CfnResource, moved: CfnResource, { scope, from, fin
   const isInScope = used.node.scopes.includes(scope);
   if (used.stack === from.stack) return isInScope && findOldId(used) !== used.stack.resolve(used.logicalId);
 
-  const isAroundOldStack = from.stack?.node.scopes.includes(used.stack) === true;
-  return isInScope || (listStacks(moved).includes(used.stack) && !isAroundOldStack);
-}
-
-function listStacks({ node }: CfnElement): Stack[] {
-  return node.scopes.filter(Stack.isStack);
+  // Within one top-level stack, only a nested stack that the resource enters may be new.
+  const root = findRootStack(moved);
+  if (from.stack === undefined || findRootStack(from.stack) !== root) return findRootStack(used) === root;
+  return isInScope || (used.stack === moved.stack && !from.stack.node.scopes.includes(used.stack));
 }
 
 function listUsedResources(resource: CfnResource): CfnResource[] {

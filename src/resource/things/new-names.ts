@@ -16,8 +16,11 @@ import { RELAY_ALIAS_PREFIX } from '../../wire';
 /** Replacing these loses nothing. */
 const HARMLESS_TYPE = /^AWS::(?:Lambda::Permission|ApiGateway(?:V2)?::Deployment)$/;
 
-/** Tags change in place, and the target of a reference gets its own error. */
-const HARMLESS_KEY = /^(?:\w*Tags|TagSpecifications|Ref|Fn::(?:GetAtt|ImportValue|GetStackOutput))$/;
+/** The target of a reference gets its own error. */
+const REFERENCE_KEY = /^(?:Ref|Fn::(?:GetAtt|ImportValue|GetStackOutput))$/;
+
+/** Tags change in place, except in a launch template's data. Its new version replaces the instances that follow it. */
+const TAGS_KEY = /^(?:\w*Tags|TagSpecifications)$/;
 
 /** The CDK's generated names end in this many digits of the path's hash. */
 const HASH_LENGTH = 8;
@@ -67,7 +70,7 @@ function checkResource(resource: CfnResource, renamed: Renamed): void {
   const sources = new Map<string, IConstruct>();
   if (renamed.has(resource.node.path) && extendsNewId(resource, logicalId)) sources.set('logical ID', resource);
   for (const [part, value] of parts) {
-    const traces = listStrings(value, part).flatMap(findTraces);
+    const traces = listStrings(value, part, part === 'LaunchTemplateData').flatMap(findTraces);
     const [source] = traces.flatMap((trace) => renamed.get(trace) ?? []);
     if (source !== undefined) sources.set(part, source);
   }
@@ -82,11 +85,11 @@ function extendsNewId(resource: CfnResource, logicalId: string): boolean {
   return logicalId.startsWith(toLogicalId(resource, stack, [])) && !logicalId.startsWith(stack.getLogicalId(resource));
 }
 
-function listStrings(value: unknown, key: string): string[] {
-  if (HARMLESS_KEY.test(key)) return [];
+function listStrings(value: unknown, key: string, countsTags: boolean): string[] {
+  if (REFERENCE_KEY.test(key) || (TAGS_KEY.test(key) && !countsTags)) return [];
   // A relay's alias has the hash of the new path only if `aliasName` repeats the deployed name.
   if (typeof value === 'string') return value.startsWith(RELAY_ALIAS_PREFIX) ? [] : [value];
-  return Object.entries(value ?? {}).flatMap(([name, member]) => listStrings(member, name));
+  return Object.entries(value ?? {}).flatMap(([name, member]) => listStrings(member, name, countsTags));
 }
 
 /** Lists each piece of a string that may be a path or a hash, so that the time does not grow with the renames. */

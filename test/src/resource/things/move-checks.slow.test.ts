@@ -37,6 +37,8 @@ describe('valueNotMoved', () => {
         aUser(old, aSecret(old));
         Things.of(aUser(shop, aSecret(shop))).movedFrom(FROM_OLD);
       },
+      'a secret in a nested stack of the new stack': (shop) =>
+        Things.of(aUser(shop, aSecret(new NestedStack(shop, 'Secrets')))).movedFrom(FROM_OLD),
       'a split of a call': (shop, app) => {
         const old = new Stack(app, 'Old');
         aRow(old, aSecret(old));

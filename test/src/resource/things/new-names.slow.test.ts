@@ -47,6 +47,8 @@ function readDefinition({ stack, logicalId }: cdk.CfnResource): string {
 
 function omitHarmless(key: string, value: unknown): unknown {
   if (TAGS.test(key)) return undefined;
+  // Any change of this is a new version, which replaces instances.
+  if (key === 'LaunchTemplateData') return JSON.stringify(value, (inner, one) => omitHarmless(`${inner} counts`, one));
   return REFERENCES.some((name) => toMembers(value)[name] !== undefined) ? 'reference' : value;
 }
 

@@ -7,7 +7,7 @@ import * as kit from '../../../../src';
 import { findCfnResource } from '../../../../src/resource/typed-custom-resource';
 import { parseOutputNames } from '../../../../src/wire/declarations';
 import { aFunction } from '../../deploy-task/support';
-import { removeTemporaryFolders } from '../../support';
+import { anApp, removeTemporaryFolders } from '../../support';
 
 afterAll(removeTemporaryFolders);
 
@@ -227,13 +227,21 @@ describe('movedFrom', () => {
     expect(resources.Orders?.Properties?.OutputNames).toBe('#from=Old/Orders,#retained,#id=7');
   });
 
-  test('takes no ID from a resource that is not retained', () => {
+  test.each(['Old', 'Shop'])('passes the ID if only %s is selected, as with --exclusively', (selected) => {
+    const app = anApp({ context: { 'aws:cdk:bundling-stacks': [selected] } });
+    const old = aThing(new cdk.Stack(app, 'Old'), 'Orders', 'updates.js', RETAIN);
+    Things.of(aThing(new cdk.Stack(app, 'Shop'), 'Orders', 'updates.js')).movedFrom({ stackName: 'Old' });
+
+    Template.fromStack(cdk.Stack.of(old)).hasOutput('*', { Value: { Ref: 'Orders' } });
+  });
+
+  test('passes an empty ID, which fails the Create, unless the old resource is retained', () => {
     const { errors, resources } = synth((shop, app) => {
       aThing(new cdk.Stack(app, 'Old'), 'Orders', 'updates.js');
       Things.of(aThing(shop, 'Orders', 'updates.js')).movedFrom({ stackName: 'Old' });
     });
 
-    expect([errors, resources.Orders?.Properties?.OutputNames]).toEqual([['Shop: notMoved'], '#from=Old/Orders']);
+    expect([errors, resources.Orders?.Properties?.OutputNames]).toEqual([['Shop: notMoved'], '#from=Old/Orders,#id=']);
   });
 
   test('is an error for an assigned ID without read, even if the old resource is retained', () => {

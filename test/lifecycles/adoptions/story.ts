@@ -66,7 +66,7 @@ const aShape = fc.record({
   marks: fc.constantFrom(undefined, 'stored', 'tested with owns', 'tested before a change'),
   readsMark: fc.constantFrom(undefined, true),
   hasShortMark: fc.constantFrom(undefined, true),
-  adopts: fc.constantFrom(false, 'any user with its mark'),
+  adopts: fc.constantFrom<Shape['adopts']>(false, 'any user with its mark'),
   polls: fc.constantFrom(false, false, true),
 });
 

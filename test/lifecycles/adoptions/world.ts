@@ -6,6 +6,9 @@
  * - It leaves a new thing only for a new or replaced resource that declares no ID.
  * - It changes no thing that the stack has no right to, not even the mark.
  * - Each resource has an existing thing, and the one that it declares.
+ *
+ * A paused deployment ends before the next edit. If the call were removed while its Create is paused, `cdk rollback`
+ * would send an ordinary Delete.
  */
 import type { Fate, Story } from './story';
 import { stripIdSuffix } from '../../../src/wire';
@@ -76,9 +79,8 @@ export class World {
 
   /** @returns whether the edit is deployed */
   async deploy(edit: Edit): Promise<boolean> {
-    const [before, after] = [this.resources, edit.resources].map((all) =>
-      all.filter((one) => one.stack === edit.stack),
-    );
+    const before = this.resources.filter(({ stack }) => stack === edit.stack);
+    const after = edit.resources.filter(({ stack }) => stack === edit.stack);
     const oldIds = new Map(before.map((one) => [one, this.findId(one)]));
     const oldUsers = structuredClone(this.service.users);
     this.trace.push(`${edit.stack} ${edit.fate}: ${JSON.stringify(after)}`);

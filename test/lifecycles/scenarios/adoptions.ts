@@ -181,7 +181,7 @@ const TAKING: readonly Scenario[] = [
   {
     name: 'an Update after a failed Create adopts the thing',
     shape: CAREFUL,
-    steps: [HAND_MADE, { foreignId: NOTHING_CREATED, declares: '#id=u-1' }, ADOPTS],
+    steps: [HAND_MADE, { foreignId: NOTHING_CREATED, declares: '#id=u-9' }, ADOPTS],
     statuses: ['ok', 'ok'],
     users: [BOB],
     ref: 'u-1',
@@ -331,8 +331,8 @@ const KEEPING: readonly Scenario[] = [
   ]),
   {
     name: 'a rollback returns to an ID that an older handler has ignored',
-    steps: [{ foreignId: 'u-5', declares: '#id=u-1' }, { size: 'bad' }],
-    statuses: ['ok', 'rolled back'],
+    steps: [{ foreignId: 'u-5', declares: '#id=u-1' }, ADOPTS, { size: 'bad' }],
+    statuses: ['ok', 'ok', 'rolled back'],
     users: [BOB],
   },
   {

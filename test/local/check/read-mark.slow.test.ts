@@ -1,12 +1,10 @@
-import { defineHandler } from '../../../lambda/runtime';
+import { defineHandler, type Properties } from '../../../lambda/runtime';
 import { checkHandler } from '../../../local';
 
-type Item = { readonly region: string; readonly size: number };
-
 test.each(['owner', 'shortOwner'] as const)('a handler whose read returns its %s as the mark passes', async (form) => {
-  const items = new Map<string, Item & { readonly mark: string }>();
+  const items = new Map<string, Properties & { readonly mark: string }>();
   let created = 0;
-  const handler = defineHandler<Item>({
+  const handler = defineHandler({
     replaceOn: ['region'],
     create: (request) => {
       const { properties, owns } = request;

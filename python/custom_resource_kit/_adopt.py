@@ -1,19 +1,4 @@
-"""Takes the thing whose ID `adopt` or `movedFrom` declares. `read` and `update` take the place of `create`.
-
-_adoption.py chooses the marks, and lambda/runtime/methods/adopt.ts has the same table.
-
-| if                                                          | the request                |
-|-------------------------------------------------------------|----------------------------|
-| the ID is empty, or `read` finds nothing                    | fails, and changes nothing |
-| `read` returns another resource's mark                      | the same                   |
-| it has a `mark` or calls `owns`, but no `update` can store  | the same                   |
-| it reports another value. A move compares only `replace_on` | the same                   |
-| `update` returns another ID                                 | fails                      |
-| otherwise                                                   | takes the thing            |
-
-The thing is never recorded as created, so no failure deletes it. Until the call is removed, every Delete is skipped.
-An Update that would leave the thing behind fails, also the one that removes the call (_operation.py).
-"""
+"""Takes the thing whose ID `adopt` or `movedFrom` declares. lambda/runtime/methods/adopt.ts has the rules."""
 
 from __future__ import annotations
 

@@ -1,14 +1,4 @@
-"""What `adopt` with an ID, or `movedFrom`, declares in a request, and which ownership marks follow from that.
-
-lambda/runtime/things/adoption.ts has the same table, and its reasons.
-
-| the call is in                 | `owner` is                                 | `owns` also accepts                |
-|--------------------------------|--------------------------------------------|------------------------------------|
-| only the new properties        | the adopted mark, or the predecessor's own | these marks, and a thing with none |
-| the new and the old properties | the same                                   | these marks                        |
-| only the old properties        | the resource's own mark                    | these marks                        |
-| neither                        | the same                                   | nothing                            |
-"""
+"""What a request declares of an ID, and which marks follow. lambda/runtime/things/adoption.ts has the rules."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 /**
  * What `adopt({ id })` or `movedFrom` declares in a request, and which ownership marks follow from that.
- * python/custom_resource_kit/_adoption.py has the same table.
+ * python/custom_resource_kit/_adoption.py has the same rules.
  *
  * | the call is in                  | `owner` is                                 | `owns` also accepts                |
  * |---------------------------------|--------------------------------------------|------------------------------------|

@@ -11,6 +11,7 @@
  * So a resource with the call always has that ID, and the rollback of each failure is an Update in place.
  */
 import type { Step } from './facts';
+import { START_OVER } from './reasons';
 import { RejectedResult } from './rejected-result';
 import type { Update } from './update';
 import { IN_A_ROLLBACK } from '../../shared/phrases';
@@ -19,8 +20,6 @@ import { UNCHANGED } from '../methods/adopt';
 import { parseAdoption } from '../things/adoption';
 
 const REMOVE_THE_CALL = 'Remove the call of adopt or movedFrom, and deploy that before this change.';
-
-const START_OVER = 'remove the resource from the stack, deploy, and add it again';
 
 export function expectDeclaredId({ context, current, undoesFailure }: Update): void {
   const { id } = parseAdoption(context.request);

@@ -13,8 +13,9 @@ const OWN_PROPERTIES: readonly unknown[] = ['ServiceToken', 'OutputNames'];
 
 const NEW_VALUE = spellNames(
   'does not move, so the thing gets the value of a new resource, such as another password. A rollback deletes that ' +
-    'resource, and the thing keeps its value. If the old stack stays, pass its resource instead. Otherwise, or if ' +
-    'that resource is deployed already, acknowledge this, and after a rollback, call rerunOn on the old resource.',
+    'resource, and the thing keeps its value. If the old stack stays, pass its resource instead. You must keep ' +
+    'the old one if the thing is inside it, as in a table or a server. Otherwise, or if the resource is deployed ' +
+    'already, acknowledge this, and after a rollback, call rerunOn on the old resource.',
 );
 
 const IS_CIRCULAR = spellNames(

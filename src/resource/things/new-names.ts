@@ -113,6 +113,6 @@ function describeNewName(parts: readonly string[], source: IConstruct): string {
     `${spellName('keepLogicalIds')} cannot keep this resource's ${parts.join(' and ')}, which the new path ` +
     `${source.node.path} determines, so CloudFormation may replace the resource. Declare the construct with its old ` +
     `scope and ID, so that this path is ${placeAtKeptPath(source).node.path} again. If the resource is new, is ` +
-    'already deployed with the new path, or may be replaced, acknowledge this instead.'
+    'already deployed with this value, or may be replaced, acknowledge this instead.'
   );
 }

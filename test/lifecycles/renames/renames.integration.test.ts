@@ -204,7 +204,8 @@ test('with neverShared, a rename is rejected, and each way on does what the reas
   const [, digest = ''] = /-c [\w:-]+=(\w+)/.exec(reason) ?? [];
   expect(reason.replace(digest, 'DIGEST')).toContain(
     'ShopTheme equals the removed Theme. The deployment would replace its thing with an empty one, or run its job ' +
-      'again. If you have renamed or wrapped a construct, call Things.of(construct).keepLogicalIds. To get a new ' +
+      'again. If you have renamed or wrapped a construct, call Things.of(construct).keepLogicalIds, or for another ' +
+      'nested stack, movedFrom. To get a new ' +
       `thing or run, deploy with -c ${THINGS_DIFFER_KEY}=DIGEST. To rotate it in every release, put the release ` +
       'number into both its construct ID and a property.',
   );

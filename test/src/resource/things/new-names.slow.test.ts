@@ -91,7 +91,7 @@ test('the error names the property, the new path and the old one', () => {
   expect(synth(rename(aTopic)).map(({ error }) => error)).toEqual([
     "keepLogicalIds cannot keep this resource's TopicName, which the new path Shop/New/Events determines, so " +
       'CloudFormation may replace the resource. Declare the construct with its old scope and ID, so that this path is ' +
-      'Shop/Old/Events again. If the resource is new, is already deployed with the new path, or may be replaced, ' +
+      'Shop/Old/Events again. If the resource is new, is already deployed with this value, or may be replaced, ' +
       `acknowledge this instead. To deploy it as it is, call acknowledgeWarning("${NOT_KEPT}") on the Annotations of ` +
       'this construct or its stack.',
   ]);

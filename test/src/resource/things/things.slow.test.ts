@@ -154,6 +154,7 @@ describe('movedFrom', () => {
   test.each<[string, (shop: cdk.Stack) => unknown]>([
     ['a task', aTask],
     ['a task in a nested stack', (shop) => aTask(new cdk.NestedStack(shop, 'Data'))],
+    ['a call with only onRead', (shop) => new kit.AwsCall(shop, 'Call', { onRead: LOOKUP, resources: ['*'] })],
     ['a lookup', (shop) => new kit.AwsCall(shop, 'Call', { onUpdate: LOOKUP, resources: ['*'] })],
     [
       'a call that repeats its onCreate',

@@ -46,8 +46,9 @@ export function getHandler(kind: keyof typeof SOURCES): kit.ProviderHandler {
 }
 
 export function getProvider(scope: Construct, kind: Kind): kit.IResourceProvider {
-  if (kind === 'relayed')
+  if (kind === 'relayed') {
     return new kit.RelayProvider(scope, 'Relay', { handler: aFunction(Stack.of(scope), 'Relayed') });
+  }
   if (kind !== 'imported') return kit.ResourceProvider.getOrCreate(scope, kind, { handler: getHandler(kind) });
   const serviceToken = `arn:aws:lambda:${Stack.of(scope).region}:111122223333:function:things`;
   return kit.ResourceProvider.fromResourceProviderAttributes(scope, 'Imported', { serviceToken });

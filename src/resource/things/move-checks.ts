@@ -51,9 +51,7 @@ export function rejectNewValues({ resource, scope }: Declarations, move: Move, o
 
 export function rejectCycle({ resource, scope }: Declarations, { from }: Move): void {
   const nested = from.stack?.nestedStackResource;
-  if (nested === undefined || resource.node.scopes.some((one) => one === from.stack)) return;
-
-  if (waitsInFinalOrder(nested, resource)) addWarningInValidation(scope, 'notMoved', IS_CIRCULAR);
+  if (nested && waitsInFinalOrder(nested, resource)) addWarningInValidation(scope, 'notMoved', IS_CIRCULAR);
 }
 
 function isCreatedAnew(used: CfnResource, moved: CfnResource, { scope, from, findOldId }: Move): boolean {

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 from ._changes import list_other_values
 from ._context import Context
-from ._failure import RequestError
+from ._failure import RequestError, ResultError
 from ._request import ReadResult, Result
 from ._response import expect_result, find_id
+from ._wire import matches_mark
 
 UNCHANGED = "Nothing was changed."
 REMOVE_THE_CALL = "Remove the call of adopt or movedFrom, and deploy that before this change."
@@ -70,4 +72,33 @@ def _read_adoptable(context: Context, thing_id: str) -> ReadResult:
             "If it is right, declare the thing's values, and change them in a later deployment."
         )
 
+    if _is_named_after_predecessor(context, thing_id):
+        raise RequestError(
+            f'"{thing_id}" is named after its old resource, so a later resource with that logical ID would take it, '
+            f"and delete it. {UNCHANGED} Keep the old resource, or remove movedFrom to get a new thing."
+        )
+
     return found
+
+
+def _is_named_after_predecessor(context: Context, thing_id: str) -> bool:
+    """If `read` goes by the properties, it also finds the thing under another ID, so the ID names nothing."""
+    old_logical_id = context.adoption.owner.rpartition("/")[2]
+    if not context.adoption.is_move or not re.fullmatch(rf"{re.escape(old_logical_id)}-[0-9a-f]{{16}}", thing_id):
+        return False
+    return context.read(context.wanted.default_id, context.wanted) is None
+
+
+def expect_own_mark(context: Context) -> None:
+    """After the Update that removes the call. With the old mark, a later `create` could take the thing."""
+    adoption = context.adoption
+    if not adoption.keeps_thing or context.event.declared_id is not None:
+        return
+
+    found = context.read(context.current_id, context.wanted)
+    mark = found.mark if found else None
+    if adoption.owns(mark) and not matches_mark(mark, adoption.owner):
+        raise ResultError(
+            f'read still shows the mark that "{context.current_id}" had during its move or adoption. Let update store '
+            "owner, and if the service is slow to show that, wait for it."
+        )

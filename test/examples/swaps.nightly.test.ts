@@ -43,7 +43,6 @@ const UNLISTED: Readonly<Record<string, Declare>> = {
   'etcd-key': (app, key) => new ConfigStack(app, 'Stack', { etcdUrl: 'https://etcd', key, value: 'dark' }),
   'long-restore': (app, table) => new RestoreStack(app, 'Stack', { ...SERVER, table }),
   migration: (app) => new MigrationStack(app, 'Stack', { entry: path.join(EXAMPLES, 'migration/handler.ts') }),
-  'oauth-client': (app) => new ShopStack(app, 'Stack', { auth0Url: 'https://auth0', callbacks: [], generation: 1 }),
   'postgres-database': (app, name) => {
     const database = { name, locale: 'C', connections: 5 };
     return new OrdersStack(app, 'Stack', { ...SERVER, database, removalPolicy: RemovalPolicy.DESTROY });
@@ -52,11 +51,6 @@ const UNLISTED: Readonly<Record<string, Declare>> = {
     new FeatureFlagStack(app, 'Stack', { serviceUrl: 'https://flags', flagName, enabled: true }),
   website: (app) => new WebsiteStack(app, 'Stack'),
   'website-config': (app) => new WebsiteConfigStack(app, 'Stack', { title: 'Shop', timeoutSeconds: 10 }),
-  'shared-provider': (app, name) => {
-    const stack = new DnsStack(app, 'Stack', { zoneId: 'zone' });
-    new DnsName(stack, 'Name', { provider: stack.provider, name, target: 'host' });
-    return stack;
-  },
 };
 
 const LISTED: Readonly<Record<string, Declare>> = {
@@ -71,6 +65,13 @@ const LISTED: Readonly<Record<string, Declare>> = {
     return stack;
   },
   'log-retention': (app, logGroupName) => new RetentionStack(app, 'Stack', { logGroupName, days: 7 }),
+  'oauth-client': (app, name) =>
+    new ShopStack(app, 'Stack', { auth0Url: 'https://auth0', callbacks: [`https://${name}.example`], generation: 1 }),
+  'shared-provider': (app, name) => {
+    const stack = new DnsStack(app, 'Stack', { zoneId: 'zone' });
+    new DnsName(stack, 'Name', { provider: stack.provider, name, target: 'host' });
+    return stack;
+  },
   'table-rows': (app, name) => {
     const stack = new PlansStack(app, 'Stack', { plansFile: path.join(EXAMPLES, 'table-rows/plans.json') });
     overrideLogicalIds(stack, /^AWS::DynamoDB::/, name);

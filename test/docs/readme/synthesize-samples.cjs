@@ -2,7 +2,7 @@
  * Synthesizes each sample that holds statements for a stack's constructor, and prints its errors by file.
  * readme.nightly.test.ts runs this in the project that has compiled them.
  */
-const { readdirSync, readFileSync } = require('node:fs');
+const { readdirSync, readFileSync, writeFileSync } = require('node:fs');
 const { createRequire } = require('node:module');
 const path = require('node:path');
 const { compileFunction } = require('node:vm');
@@ -24,6 +24,12 @@ const OUTPUTS = Object.fromEntries(
 );
 const aResource = (scope, id) =>
   new kit.TypedCustomResource(scope, id, { provider, resourceType: 'Custom::User', outputs: OUTPUTS });
+const WITHOUT_MARK = `exports.handler = require('cdk-custom-resource-kit/runtime').defineNamedHandler({
+  hasMark: false, replaceOn: ['name'], find() {}, apply() {}, delete() {} });`;
+const aMonitorProvider = (scope) =>
+  kit.ResourceProvider.getOrCreate(scope, 'Monitors', {
+    handler: kit.ProviderHandler.fromEntry('lib/monitor.handler.ts'),
+  });
 const aNamedResource = (scope, id) => {
   const handler = kit.ProviderHandler.fromEntry('lib/dns-record.handler.ts');
   const provider = kit.ResourceProvider.getOrCreate(scope, 'Named', { handler });
@@ -51,7 +57,17 @@ const DECLARED = {
   },
   fn: aFunction,
   mailer: aFunction,
+  membership: (scope, id) => {
+    writeFileSync('membership.handler.js', WITHOUT_MARK);
+    const handler = kit.ProviderHandler.fromEntry('membership.handler.js');
+    const provider = new kit.ResourceProvider(scope, 'Memberships', { handler });
+    return new kit.TypedCustomResource(scope, id, { provider, resourceType: 'Custom::Membership' });
+  },
+  monitor: (scope, id) =>
+    new kit.TypedCustomResource(scope, id, { provider: aMonitorProvider(scope), resourceType: 'Custom::Monitor' }),
   nested: (scope, id) => new cdk.NestedStack(scope, id),
+  ops: (scope) => new cdk.Stack(scope.node.root, 'Ops'),
+  opsProvider: () => aMonitorProvider(ops),
   orders: aNamedResource,
   password: (scope, id) => new cdk.aws_secretsmanager.Secret(scope, id),
   project: (scope, id) =>
@@ -63,6 +79,7 @@ const DECLARED = {
   scheduleRole: (scope, id) => new cdk.aws_iam.Role(scope, id, { assumedBy: new cdk.aws_iam.AccountRootPrincipal() }),
   service: () => web.service,
   sessions: aResource,
+  shop: (scope) => scope,
   stateMachineArn: () => 'arn:aws:states:eu-west-1:111122223333:stateMachine:backfill',
   store: (scope, id) => {
     aNamedResource(scope, id);

@@ -356,6 +356,49 @@ const KEEPING: readonly Scenario[] = [
 /** `adopt({ handMade: true })`, for a named handler without marks. */
 const ADOPTS_HAND_MADE: Deployment = { declares: '#adopt,#retained', retain: true };
 
+const OLD_DEFAULT_ID = 'User-0123456789abcdef';
+const MOVED_BY_DEFAULT_ID: Deployment = { ...MOVED, declares: `#from=Old/User,#retained,#id=${OLD_DEFAULT_ID}` };
+
+/** A later resource in the predecessor's place must not find the moved thing. */
+const LEAVING_NO_TRACE: readonly Scenario[] = [
+  {
+    name: "a thing that is named after its predecessor's default ID does not move, and the resource can get a new one",
+    shape: { id: 'assigned', ...WITHOUT_MARKS },
+    steps: [{ handMade: OLD_DEFAULT_ID }, MOVED_BY_DEFAULT_ID, {}],
+    statuses: ['rolled back', 'ok'],
+    users: [BOB, '#2 a/bob 1'],
+    reports:
+      /"User-0123456789abcdef" is named after its old resource, so a later resource with that logical ID would take it, and delete it\. Nothing was changed\. Keep the old resource, or remove movedFrom to get a new thing\./,
+  },
+  {
+    name: 'a thing with a default ID moves if read goes by the properties',
+    shape: { lookup: 'properties', ...WITHOUT_MARKS },
+    steps: [{ handMade: OLD_DEFAULT_ID }, MOVED_BY_DEFAULT_ID],
+    statuses: ['ok'],
+    users: [BOB],
+  },
+  {
+    name: "a thing moves if the service's ID only has the form of a default ID",
+    steps: [
+      { handMade: 'key-0123456789abcdef' },
+      { ...MOVED, declares: '#from=Old/User,#retained,#id=key-0123456789abcdef' },
+    ],
+    statuses: ['ok'],
+    users: [BOB],
+  },
+  ...alsoCold([
+    {
+      name: "the removal of movedFrom fails while update leaves the predecessor's mark",
+      shape: { marks: undefined },
+      steps: [OLD, MOVED, {}, { shape: { marks: 'stored' } }, OLD_DELETED, 'stack deleted'],
+      statuses: ['ok', 'ok', 'rolled back', 'ok', 'ok', 'ok'],
+      users: [],
+      reports:
+        /read still shows the mark that "u-1" had during its move or adoption\. Let update store owner, and if the service is slow to show that, wait for it\./,
+    },
+  ]),
+];
+
 const NAMED_WITHOUT_MARKS: readonly Scenario[] = [
   {
     name: 'a Create takes a thing without a mark only with handMade, and the resource then deletes it',
@@ -384,6 +427,7 @@ export const ADOPTIONS: readonly Scenario[] = [
     ...TAKING,
     ...withShape(WITHOUT_UPDATE, WITHOUT_AN_UPDATE_METHOD),
     ...KEEPING,
+    ...LEAVING_NO_TRACE,
   ]),
   ...withShape({ form: 'named', hasMark: false }, alsoCold(NAMED_WITHOUT_MARKS)),
 ];

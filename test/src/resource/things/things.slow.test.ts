@@ -352,6 +352,19 @@ describe('adopt', () => {
     expect([errors, resources.Orders]).toMatchObject([[], { ...RETAINED, Properties: { OutputNames } }]);
   });
 
+  test.each([
+    ['7', ['Shop: sameThing']],
+    ['8', []],
+  ])('of the ID 7 and the ID %s has the errors %j', (id, expected) => {
+    const { errors } = synth((shop, app) => {
+      Things.of(aThing(shop, 'First', 'updates.js')).adopt({ id: '7' });
+      Things.of(aThing(shop, 'Second', 'updates.js')).adopt({ id });
+      Things.of(aThing(new cdk.Stack(app, 'Test'), 'First', 'updates.js')).adopt({ id: '7' });
+    });
+
+    expect(errors).toEqual(expected);
+  });
+
   test('takes an ID that is a token', () => {
     const { errors, resources } = synth((shop) =>
       Things.of(aThing(shop, 'Orders', 'updates.js')).adopt({ id: new cdk.CfnParameter(shop, 'Id').valueAsString }),

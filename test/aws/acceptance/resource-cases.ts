@@ -99,6 +99,8 @@ export const RESOURCE_CASES: readonly Case[] = [
   {
     id: 'move',
     ...CHEAP,
+    // The rollback of version 3 restores `movedFrom`, which retains the thing.
+    expected: { ...THING, delete: ['2'] },
     define: (stack, place) => {
       const scope = place.version === '1' ? stack : new NestedStack(stack, 'Nested');
       const thing = declareThing(scope, place, { provider: createProvider(stack, MARKED_HANDLER) });

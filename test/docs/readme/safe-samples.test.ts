@@ -31,13 +31,14 @@ function findWithout(feature: RegExp, needed: RegExp): string[] {
   return handlers.filter(({ code }) => !needed.test(code)).map(({ place }) => place);
 }
 
-test('only samples whose handler fails for a taken name acknowledge an error of synthesis', () => {
+test('only samples whose handler fails for a taken name, or that rename a stack, acknowledge an error of synthesis', () => {
   const error = new RegExp(`(?<=cdk-custom-resource-kit:)(?:${Object.keys(ERRORS).join('|')})\\b`, 'g');
 
   const found = SAMPLES.flatMap(({ place, code }) => code.match(error)?.map((id) => [place.split(':')[0], id]) ?? []);
 
   expect(found.sort()).toEqual([
     ['docs/operate/moving-from-aws-cdk-lib.md', 'mayTakeOver'],
+    ['docs/operate/renaming.md', 'valueNotMoved'],
     ['docs/recipes/rows-from-a-file.md', 'mayTakeOver'],
     ['docs/write/changing-a-handler.md', 'mayTakeOver'],
     ['examples/log-retention/stack.ts', 'mayTakeOver'],

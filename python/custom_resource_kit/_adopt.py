@@ -10,6 +10,7 @@ from ._context import Context
 from ._failure import RequestError, ResultError
 from ._request import ReadResult, Result
 from ._response import expect_result, find_id
+from ._update import START_OVER
 from ._wire import matches_mark
 
 UNCHANGED = "Nothing was changed."
@@ -87,6 +88,25 @@ def _is_named_after_predecessor(context: Context, thing_id: str) -> bool:
     if not context.adoption.is_move or not re.fullmatch(rf"{re.escape(old_logical_id)}-[0-9a-f]{{16}}", thing_id):
         return False
     return context.read(context.wanted.default_id, context.wanted) is None
+
+
+def expect_declared_id(context: Context, *, is_rollback: bool) -> None:
+    """lambda/runtime/update/adopted.ts has the rules for an Update with `adopt` or `movedFrom`."""
+    declared_id = context.event.declared_id
+    if declared_id not in (None, context.current_id) and not context.event.placeholder_id and not is_rollback:
+        raise RequestError(
+            f'The resource already has "{context.current_id}", so it cannot take "{declared_id}". {UNCHANGED} '
+            f"To keep its thing, remove the call of adopt or movedFrom. To take the other, {START_OVER}. "
+            "That deletes its thing, unless the resource is retained."
+        )
+
+
+def expect_replaceable(context: Context) -> None:
+    if context.adoption.keeps_thing and not context.event.placeholder_id:
+        raise RequestError(
+            f'"{context.current_id}" cannot be replaced while it is being adopted or moved. {UNCHANGED} '
+            f"{REMOVE_THE_CALL}"
+        )
 
 
 def expect_own_mark(context: Context) -> None:

@@ -1,6 +1,6 @@
 /**
  * Keeps a resource with `adopt({ id })` or `movedFrom` to its thing. The Delete for that thing would be skipped, so any
- * other would orphan it. python/custom_resource_kit/_operation.py has the same rules.
+ * other would orphan it. python/custom_resource_kit/_adopt.py has the same rules.
  *
  * | the Update                                  | fails if the call is in       |
  * |---------------------------------------------|-------------------------------|

@@ -346,11 +346,12 @@ def test_named_by_gives_the_guard_the_value_of_a_field_under_its_name_in_the_tem
     assert one["names"] != other["names"]
 
 
-def test_the_guard_lists_a_resource_unless_it_is_never_shared(synthesize_claims):
+def test_the_guard_lists_a_never_shared_resource_by_its_properties(synthesize_claims):
     [claim] = synthesize_claims(define_construct("Custom::Tenant", Tenant), name="acme")
+    [own] = synthesize_claims(define_construct("Custom::Tenant", Tenant, never_shared=True), name="acme")
 
     assert "names" not in claim
-    assert synthesize_claims(define_construct("Custom::Tenant", Tenant, never_shared=True), name="acme") == []
+    assert [kind[0] for kind in own["kinds"]] == ["="]
 
 
 @pytest.mark.parametrize("named_by", [["nmae"], ["BucketName"], "name"])

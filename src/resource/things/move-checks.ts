@@ -36,7 +36,8 @@ export function rejectOtherThing({ resource, scope, replaceOn }: Declarations, o
   const edited = literals.filter((name) => before[name] !== now[name]).join(' and ');
 
   const problem = `The old resource has another ${edited}, so its thing may not move, and be deleted.`;
-  if (edited) addWarningInValidation(scope, 'notMoved', `${problem} Keep both equal until the move has finished.`);
+  const fix = 'Keep both equal until the move has finished.';
+  if (edited) addWarningInValidation(scope, 'wrongPredecessor', `${problem} ${fix}`);
 }
 
 /** No request undoes what a moved resource has written, because its rollback is a Delete. */

@@ -191,8 +191,9 @@ const WITHOUT_CLEANUP = /^(?:CREATE_IN_PROGRESS$|DELETE_|ROLLBACK_)/;
 /**
  * Returns undefined if no resource remains after a Delete. Every Delete of an `AwsCall` waits for this, so it gives up
  * after two attempts if the function has no route to CloudFormation.
+ * With `asksRoot`, it also finds the rollback of an update that has added this nested stack.
  */
-export async function findCleanup(query: StackQuery): Promise<Cleanup | undefined> {
+export async function findCleanup(query: StackQuery, asksRoot = false): Promise<Cleanup | undefined> {
   const stack = await describeStack(query, 2).catch(async (error: unknown) => {
     // A server error shows that there is a route, even if later attempts time out.
     if (readStatus(error) >= 500) return describeStack(query).catch(async () => Promise.reject(error));
@@ -202,7 +203,10 @@ export async function findCleanup(query: StackQuery): Promise<Cleanup | undefine
   const status = stack?.StackStatus;
   // The CLI's `check` and `invoke` send requests to a stable stack.
   const isLocalRequest = stack?.StackStatusReason === LOCAL_STATUS_REASON && !isUpdating(stack);
-  if (status === undefined || isLocalRequest || WITHOUT_CLEANUP.test(status)) return undefined;
+  if (status === undefined || isLocalRequest || WITHOUT_CLEANUP.test(status)) {
+    const root = asksRoot && stack?.RootId ? await findCleanup({ ...query, stackId: stack.RootId }) : undefined;
+    return root?.isCertain && root.isRollback ? root : undefined;
+  }
 
   const parameters = (stack?.Parameters ?? []).map(
     ({ ParameterKey = '', ParameterValue, ResolvedValue }) => [ParameterKey, ResolvedValue ?? ParameterValue] as const,

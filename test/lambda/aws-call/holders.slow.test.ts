@@ -72,6 +72,7 @@ const SKIPPED = { result: 'SUCCESS', isSent: false };
 const SENT = { result: 'SUCCESS', isSent: true };
 const FAILED = { result: 'FAILED', isSent: false };
 const KEPT_IN_DOUBT = { ...FAILED, reason: expect.stringContaining('because Other probably uses it') };
+const ROLLBACK = 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS';
 const join = (...parts: unknown[]) => ({ 'Fn::Join': ['', parts] });
 
 test('the log of a skip names the holder', async () => {
@@ -83,9 +84,58 @@ test('the log of a skip names the holder', async () => {
 });
 
 test('in a rollback, it also names rerunOn', async () => {
-  expect(await deleteResource({ status: 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS' })).toMatchObject({
+  expect(await deleteResource({ status: ROLLBACK }, { ...OWN, deleteUnknown: true })).toMatchObject({
     ...SKIPPED,
     note: expect.stringMatching(/because Other holds the thing.* give Other a new value in rerunOn/),
+  });
+});
+
+describe('a call with only onDelete', () => {
+  const ARN = 'arn:aws:secretsmanager:eu-west-1:123456789012:secret:';
+  const declare = (PhysicalResourceId: string, Type = 'AWS::SecretsManager::Secret'): Surroundings => ({
+    other: {},
+    definition: { Type },
+    listed: { PhysicalResourceId },
+  });
+  const DECLARED = {
+    ...FAILED,
+    reason: expect.stringContaining('The thing was kept, because the stack still declares Other'),
+  };
+
+  test('is skipped in the rollback of an update, and the log names deleteUnknown', async () => {
+    const warning = expect.stringContaining('set deleteUnknown');
+
+    expect(await deleteResource({ status: ROLLBACK, other: {} })).toMatchObject({ ...SKIPPED, warning });
+  });
+
+  test('runs if the status of an earlier rollback is stale', async () => {
+    expect(await deleteResource({ status: 'UPDATE_ROLLBACK_COMPLETE', other: {} })).toMatchObject(SENT);
+  });
+
+  test.each<[string, Surroundings, object, object]>([
+    ['its name', declare('db'), OWN, DECLARED],
+    ['the name in its ARN', declare(`${ARN}db-AbC123`), OWN, DECLARED],
+    ['its ARN', declare(`${ARN}db-AbC123`), { delete: remove(`${ARN}db-AbC123`) }, DECLARED],
+    ["its name and the stack's region", declare('db'), { delete: remove('db', { region: 'us-east-1' }) }, DECLARED],
+    ['its name, and deleteUnknown', declare('db'), { ...OWN, deleteUnknown: true }, DECLARED],
+    ['a part of its name', declare(`${ARN}db-copy-AbC123`), OWN, SENT],
+    ['its name in another region', declare('db'), { delete: remove('db', { region: 'sa-east-1' }) }, SENT],
+    ['its name, for another type', declare('db', 'AWS::DynamoDB::Table'), OWN, SENT],
+  ])('beside a declared resource, with %s', async (_name, surroundings, own, outcome) => {
+    expect(await deleteResource(surroundings, own)).toMatchObject(outcome);
+  });
+
+  test.each<[string, Response, object]>([
+    ['is rolled back', { Stacks: { member: { StackStatus: ROLLBACK } } }, { ...SKIPPED, sleptMs: 0 }],
+    ['removes it', { Stacks: { member: { StackStatus: 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS' } } }, SENT],
+    ['has failed to be created', { Stacks: { member: { StackStatus: 'ROLLBACK_IN_PROGRESS' } } }, SENT],
+    ['has a stale status', { Stacks: { member: { StackStatus: 'UPDATE_ROLLBACK_COMPLETE' } } }, SENT],
+    ['may not be read', { error: 'AccessDenied' }, { ...SENT, sleptMs: 7_000 }],
+  ])('in a nested stack whose root %s', async (_name, root, outcome) => {
+    const nested = { Stacks: { member: { StackStatus: 'DELETE_IN_PROGRESS', RootId: 'root' } } };
+    const DescribeStacks = () => (aws.calls.at(-1)?.parameters.StackName === 'root' ? root : nested);
+
+    expect(await deleteResource({ ...declare('db'), failures: { DescribeStacks } })).toMatchObject(outcome);
   });
 });
 

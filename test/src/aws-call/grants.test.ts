@@ -17,6 +17,11 @@ test.each<[string, AwsCallProps, string[]]>([
   ['without onDelete may read only the status of its own stack', { onCreate: adopt }, [OWN_STATUS]],
   ['with onDelete may also look for other holders of its thing', { onCreate: put, onDelete }, [OWN_STATUS, ...HOLDERS]],
   [
+    'with only onDelete may also read the status of the root stack',
+    { onDelete },
+    [OWN_STATUS, ROOT_STATUS, ...HOLDERS],
+  ],
+  [
     'whose onCreate may adopt a thing may also read the status of the root stack',
     { onCreate: adopt, onUpdate: put, onDelete },
     [OWN_STATUS, ROOT_STATUS, ...HOLDERS],

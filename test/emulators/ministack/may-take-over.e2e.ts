@@ -126,7 +126,12 @@ const withoutOnUpdate = (code: string): string => code.replace(/ {2}onUpdate: .*
 const withoutCondition = (code: string): string => code.replace(/^ *\w*Expression\w*: .*\n/gm, '');
 const withProp = (prop: string) => (code: string) => code.replace('resources:', `${prop}, resources:`);
 
-function addHandler(scope: Stack, name: string, call: string, nameIn = 'properties.name'): kit.TypedCustomResource {
+function addHandler(
+  scope: Stack,
+  name: string,
+  call: string,
+  { nameIn = 'properties.name', failsIfExists = false },
+): void {
   project.write(
     `${name}.js`,
     `const fs = require('node:fs');
@@ -139,19 +144,24 @@ function addHandler(scope: Stack, name: string, call: string, nameIn = 'properti
   );
   const handler = kit.ProviderHandler.fromEntry(join(project.folder, `${name}.js`));
   const provider = new kit.ResourceProvider(scope, `Provider-${name}`, { handler });
-  return new kit.TypedCustomResource(scope, name, { provider, resourceType: `Custom::${name}`, properties: { name } });
+  new kit.TypedCustomResource(scope, name, {
+    provider,
+    resourceType: `Custom::${name}`,
+    properties: { name },
+    failsIfExists,
+  });
 }
 
 const REMEDIES: readonly Remedy[] = [
   {
     thing: aRow('added'),
-    advice: 'Keep onUpdate, and add an onCreate that sends the same call with the ConditionExpression',
+    advice: 'keep onUpdate as it is, and add an onCreate that sends the same call with the ConditionExpression',
     declare: (scope, isFollowed) =>
       addTenant(scope, { tenant: 'added', edit: isFollowed ? undefined : withoutOnCreate }),
   },
   {
     thing: aRow('edited'),
-    advice: 'Send onCreate with the ConditionExpression',
+    advice: 'send onCreate with the ConditionExpression',
     declare: (scope, isFollowed) =>
       addTenant(scope, {
         tenant: 'edited',
@@ -191,7 +201,7 @@ const REMEDIES: readonly Remedy[] = [
   },
   {
     thing: aSecret(NAME),
-    advice: 'Send onCreate without ignoreErrorCodesMatching',
+    advice: 'send onCreate without ignoreErrorCodesMatching',
     declare: (scope, isFollowed) => {
       const call = (action: string, parameters: object) => ({ service: 'SecretsManager', action, parameters });
       const onCreate = call('createSecret', { Name: NAME, SecretString: 'deployed' });
@@ -205,7 +215,7 @@ const REMEDIES: readonly Remedy[] = [
   },
   {
     thing: aRow('batch'),
-    advice: 'as for a setting, set overwrite',
+    advice: 'If it overwrites a setting, declare overwrite',
     declare: (scope, overwrite) => {
       const call = (request: object) => ({
         service: 'DynamoDB',
@@ -222,7 +232,7 @@ const REMEDIES: readonly Remedy[] = [
   },
   {
     thing: anAddress(),
-    advice: 'set neverShared',
+    advice: 'declare neverShared',
     declare: (scope, neverShared) => {
       const TagSpecifications = [{ ResourceType: 'elastic-ip', Tags: [{ Key: NAME, Value: 'deployed' }] }];
       const physicalResourceId = PhysicalResourceId.fromResponse('AllocationId');
@@ -242,28 +252,22 @@ const REMEDIES: readonly Remedy[] = [
     declare: (scope, isFollowed) => {
       const edit = findSample('write/changing-a-handler.md', 'diff', 'The name is taken');
       const methods = edit.replace(isFollowed ? /^-.*|^\+/gm : /^\+.*|^-/gm, '');
-      const resource = addHandler(scope, 'Split', `defineHandler({ ${methods} delete: remove })`);
-      if (isFollowed) acknowledge(resource, 'mayTakeOver');
+      addHandler(scope, 'Split', `defineHandler({ ${methods} delete: remove })`, { failsIfExists: isFollowed });
     },
   },
   {
     thing: aFile('Own'),
     advice: 'declare neverShared',
     declare: (scope, isFollowed) =>
-      addHandler(
-        scope,
-        'Own',
-        `defineHandler({ neverShared: ${isFollowed}, apply: write, delete: remove })`,
-        'physicalResourceId',
-      ),
+      addHandler(scope, 'Own', `defineHandler({ neverShared: ${isFollowed}, apply: write, delete: remove })`, {
+        nameIn: 'physicalResourceId',
+      }),
   },
   {
     thing: aFile('Strict'),
-    advice: 'create must fail for a name that is taken. If it does, acknowledge this',
-    declare: (scope, isFollowed) => {
-      const resource = addHandler(scope, 'Strict', 'defineHandler({ create, update: write, delete: remove })');
-      if (isFollowed) acknowledge(resource, 'mayTakeOver');
-    },
+    advice: 'If the creation already fails, declare failsIfExists',
+    declare: (scope, failsIfExists) =>
+      addHandler(scope, 'Strict', 'defineHandler({ create, update: write, delete: remove })', { failsIfExists }),
   },
 ];
 

@@ -239,6 +239,17 @@ export const WRONG: Readonly<Record<Exclude<ErrorId, 'functionOfOtherCopy' | 'py
     new kit.TypedCustomResource(stack, 'Bob', { provider, resourceType: 'Custom::User', properties });
     kit.Things.of(stack).movedFrom({ stackName: 'Old' });
   },
+  wrongPredecessor: (stack) => {
+    const provider = aProvider(stack, { handler: fromEntry({ 'main.js': NAMED }) });
+    for (const name of ['bob', 'eve']) {
+      const user = new kit.TypedCustomResource(stack, name, {
+        provider,
+        resourceType: 'Custom::User',
+        properties: { name },
+      });
+      kit.Things.of(user).movedFrom({ stackName: 'Old', path: 'User' });
+    }
+  },
 };
 
 export const HARMLESS: readonly (readonly [string, ErrorId, Declare])[] = [

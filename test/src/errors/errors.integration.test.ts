@@ -144,6 +144,6 @@ test('the error for a missing identity offers a name, and never an empty list', 
     'onDelete has no identity to go by, so an edit can orphan the thing or delete another. List the values that name ' +
       'the thing in identity, such as [name]. If the resource is deployed, change nothing else in that deployment. To ' +
       'deploy it as it is, call acknowledgeWarning("cdk-custom-resource-kit:identityIsMissing") on the Annotations of ' +
-      'this construct or its stack.',
+      'this construct.',
   ]);
 });

@@ -1,8 +1,21 @@
 /** Which resources get the error `mayTakeOver`. emulators/ministack/may-take-over.e2e.ts follows each remedy. */
 import * as path from 'node:path';
-import { CfnParameter, NestedStack, RemovalPolicies, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import {
+  App,
+  CfnCustomResource,
+  CfnParameter,
+  CfnResource,
+  CustomResource,
+  NestedStack,
+  RemovalPolicies,
+  RemovalPolicy,
+  Stack,
+} from 'aws-cdk-lib';
 import { PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
+import * as z from 'zod';
 import * as kit from '../../../src';
+import { defineResource } from '../../../src/contract';
+import { defineConstruct } from '../../../src/typed';
 import { RENAME_GUARD_TYPE } from '../../../src/wire/rename-guard';
 import { acknowledge } from '../../support/acknowledge';
 import { aFolder, anApp, aProject, removeTemporaryFolders } from '../support';
@@ -16,11 +29,27 @@ function synth(declare: Declare) {
   declare(new Stack(app, 'Shop'));
 
   const { messages, template } = app.synth().getStackByName('Shop');
-  const errors = messages.filter(({ level }) => level === 'error').map(({ entry }) => String(entry.data));
-  return { errors, template, isGuarded: JSON.stringify(template).includes(RENAME_GUARD_TYPE) };
+  const list = (wanted: string) =>
+    messages.filter(({ level }) => level === wanted).map(({ entry }) => String(entry.data));
+  const paths = messages.filter(({ level }) => level === 'error').map(({ id }) => id);
+  return {
+    errors: list('error'),
+    warnings: list('warning'),
+    paths,
+    template,
+    isGuarded: JSON.stringify(template).includes(RENAME_GUARD_TYPE),
+  };
 }
 
 const anErrorWith = (words: string) => [expect.stringMatching(new RegExp(`${words}.*:mayTakeOver`))];
+
+const listOffers = ({ errors }: { errors: string[] }) => errors.join().match(/(?<=declare )\w+/g) ?? [];
+
+const CONTRADICTIONS = [
+  ['failsIfExists', 'neverShared'],
+  ['failsIfExists', 'overwrite'],
+  ['neverShared', 'overwrite'],
+] as const;
 
 describe('a call', () => {
   const ROW = { TableName: 'tenants', Item: { id: { S: 'blue' } } };
@@ -51,6 +80,7 @@ describe('a call', () => {
     const onCreate = { service, action: creation, ...more, parameters: { ...parameters, ...more.parameters } };
     return row({ onCreate, onUpdate: undefined, onDelete: { service, action: deletion, parameters } });
   };
+  const withToken = (CreatorRequestId: string) => ({ parameters: { CreatorRequestId } });
   const fromResponse = { physicalResourceId: PhysicalResourceId.fromResponse('Arn') };
 
   test.each<[string, Declare]>([
@@ -58,6 +88,11 @@ describe('a call', () => {
     ['is retained by its stack', (stack) => (row()(stack), RemovalPolicies.of(stack).retain())],
     ['declares neverShared', row({ neverShared: true })],
     ['declares overwrite', row({ overwrite: true })],
+    ['declares failsIfExists', row({ failsIfExists: true })],
+    [
+      'passes the idempotency token',
+      pair('Backup createBackupPlan deleteBackupPlan', withToken(kit.AwsCall.IDEMPOTENCY_TOKEN)),
+    ],
     ['is migrated', row({ migratedFromAwsCustomResource: true })],
     ['has no creation', row({ onUpdate: undefined })],
     ['has no onDelete', row({ onDelete: undefined })],
@@ -91,9 +126,17 @@ describe('a call', () => {
   });
 
   test.each<[string, string, Declare]>([
-    ['is retained except on creation', 'Keep', row({ removalPolicy: RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE })],
-    ['is in a nested stack', 'Keep', (stack) => row()(new NestedStack(stack, 'Nested'))],
-    ['puts a row in onCreate', 'Send onCreate with the ConditionExpression', row({ onCreate: putItem() })],
+    [
+      'is retained except on creation',
+      'keep onUpdate',
+      row({ removalPolicy: RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE }),
+    ],
+    ['is in a nested stack', 'keep onUpdate', (stack) => row()(new NestedStack(stack, 'Nested'))],
+    [
+      'puts a row in onCreate',
+      'keep onUpdate as it is, and send onCreate with the ConditionExpression',
+      row({ onCreate: putItem() }),
+    ],
     ['puts an object', 'with IfNoneMatch', pair('S3 putObject deleteObject')],
     [
       'overwrites a parameter',
@@ -109,37 +152,57 @@ describe('a call', () => {
       },
     ],
     [
+      'declares failsIfExists, but ignores that failure',
+      'send onCreate without ignoreErrorCodesMatching',
+      row({ failsIfExists: true, onCreate: { ...putItem(), ignoreErrorCodesMatching: '.*' } }),
+    ],
+    [
+      'has a fixed client token',
+      'A fixed CreatorRequestId .* pass AwsCall.IDEMPOTENCY_TOKEN',
+      pair('Backup createBackupPlan deleteBackupPlan', withToken('plan')),
+    ],
+    [
+      'has a fixed client token in a structure',
+      'A fixed CallerReference',
+      pair('CloudFront createPublicKey deletePublicKey', {
+        parameters: { PublicKeyConfig: { CallerReference: 'key' } },
+      }),
+    ],
+    [
       'ignores that the thing exists',
-      'Send onCreate without ignoreErrorCodesMatching',
+      'send onCreate without ignoreErrorCodesMatching',
       pair('Athena createWorkGroup deleteWorkGroup', { ignoreErrorCodesMatching: 'InvalidRequestException' }),
     ],
     [
       'ignores that its condition fails',
-      'Send onCreate without ignoreErrorCodesMatching',
+      'send onCreate without ignoreErrorCodesMatching',
       pair('S3 putObject deleteObject', { parameters: { IfNoneMatch: '*' }, ignoreErrorCodesMatching: '.*' }),
-    ],
-    [
-      'restores a parameter',
-      'set overwrite',
-      pair('SSM putParameter putParameter', { parameters: { Overwrite: true } }),
-    ],
-    [
-      'changes a setting',
-      'that thing. If no other stack.*set overwrite',
-      pair('SSM updateServiceSetting resetServiceSetting'),
-    ],
-    [
-      'reads its ID from the response',
-      'set neverShared',
-      pair('ACM requestCertificate deleteCertificate', fromResponse),
-    ],
-    [
-      'may get the ID of an existing thing',
-      'that thing. If no other stack',
-      pair('Glacier createVault deleteVault', fromResponse),
     ],
   ])('that %s is told: %s', (_, remedy, declare) => {
     expect(synth(declare).errors).toEqual(anErrorWith(remedy));
+  });
+
+  test.each<[string, string[], Declare]>([
+    ['puts a row', ['overwrite'], row()],
+    [
+      'has a condition that synthesis cannot follow',
+      ['failsIfExists', 'overwrite'],
+      withCondition('NOT attribute_exists(id)'),
+    ],
+    [
+      'restores a parameter',
+      ['failsIfExists', 'overwrite'],
+      pair('SSM putParameter putParameter', { parameters: { Overwrite: true } }),
+    ],
+    ['changes a setting', ['failsIfExists', 'overwrite'], pair('SSM updateServiceSetting resetServiceSetting')],
+    [
+      'reads its ID from the response',
+      ['failsIfExists', 'neverShared', 'overwrite'],
+      pair('ACM requestCertificate deleteCertificate', fromResponse),
+    ],
+    ['may get the ID of an existing thing', ['overwrite'], pair('Glacier createVault deleteVault', fromResponse)],
+  ])('that %s is offered %j', (_, offers, declare) => {
+    expect(listOffers(synth(declare))).toEqual(offers);
   });
 
   test.each([
@@ -153,8 +216,15 @@ describe('a call', () => {
     'ElasticBeanstalk createStorageLocation deleteApplication',
     'ServiceCatalog createPortfolioShare deletePortfolioShare',
     'VerifiedPermissions createPolicyStoreAlias deletePolicyStoreAlias',
+    'Glue createJob deleteJob',
+    'Glue createTrigger deleteTrigger',
+    'CloudWatchLogs createDelivery deleteDelivery',
+    'OpenSearch createDomain deleteDomain',
+    'ES createElasticsearchDomain deleteElasticsearchDomain',
+    'Detective createGraph deleteGraph',
+    'SecurityLake createDataLake deleteDataLake',
   ])('gets the error if its Create accepts an existing thing: %s', (actions) => {
-    expect(synth(pair(actions)).errors).toEqual(anErrorWith('set overwrite'));
+    expect(synth(pair(actions)).errors).toEqual(anErrorWith('named handler. If it overwrites a setting'));
   });
 
   test("gets the error for an authorization in Route 53, in boto3's spelling", () => {
@@ -165,22 +235,37 @@ describe('a call', () => {
       parameters,
     }));
 
-    expect(synth(row({ onUpdate, onDelete })).errors).toEqual(anErrorWith('set overwrite'));
+    expect(synth(row({ onUpdate, onDelete })).errors).toEqual(anErrorWith('named handler. If it overwrites a setting'));
   });
 
   test('for a row is told what it can lose, and to keep onUpdate', () => {
     expect(synth(row()).errors).toEqual([
       'onUpdate (PutItem) may take over a thing that already exists. A rollback, or a move to another stack, would ' +
-        'then delete that thing. Keep onUpdate, and add an onCreate that sends the same call with the ' +
+        'then delete that thing. What happens if the thing exists? To fail for it, keep onUpdate as it is, and add an onCreate that sends the same call with the ' +
         'ConditionExpression "attribute_not_exists(#key) OR #token = :token". #key is a key of the row, and :token is ' +
-        'AwsCall.IDEMPOTENCY_TOKEN, as docs/ready-made/aws-call.md shows. ' +
+        'AwsCall.IDEMPOTENCY_TOKEN, as docs/ready-made/aws-call.md shows. If it overwrites a setting, declare overwrite: only for a setting, as a rollback deletes what was there. ' +
         'To deploy it as it is, call acknowledgeWarning("cdk-custom-resource-kit:mayTakeOver") on the Annotations of ' +
-        'this construct or its stack.',
+        'this construct.',
     ]);
   });
 
-  test('has the same template with overwrite, including its guard', () => {
-    expect(synth(row({ overwrite: true }))).toEqual({ errors: [], template: synth(row()).template, isGuarded: true });
+  test.each(['overwrite', 'failsIfExists'])('has the same template with %s, including its guard', (name) => {
+    const { errors, template, isGuarded } = synth(row({ [name]: true }));
+
+    expect([errors, template, isGuarded]).toEqual([[], synth(row()).template, true]);
+  });
+
+  test.each(CONTRADICTIONS)('cannot declare both %s and %s', (one, other) => {
+    expect(() => synth(row({ [one]: true, [other]: true }))).toThrow(`Shop/Call: ${one} and ${other} contradict`);
+  });
+
+  test('is warned if onUpdate requires its thing to be absent, until only onCreate has the condition', () => {
+    const conditional = putItem({ ConditionExpression: 'attribute_not_exists(id)' });
+
+    expect(synth(row({ onCreate: conditional, onUpdate: conditional })).warnings).toEqual([
+      expect.stringMatching(/Put the condition only into onCreate.*:updateCannotSucceed/),
+    ]);
+    expect(synth(row({ onCreate: conditional })).warnings).toEqual([]);
   });
 
   test('that creates its thing is still guarded', () => {
@@ -196,8 +281,8 @@ describe('the resource of a handler', () => {
       new kit.TypedCustomResource(stack, 'Thing', { provider, resourceType: 'Custom::Thing', ...props });
     };
 
-  const inNode = (call: string): kit.ProviderHandler => {
-    const code = `import * as kit from 'cdk-custom-resource-kit/runtime'; const f = () => {};
+  const inNode = (call: string, before = ''): kit.ProviderHandler => {
+    const code = `import * as kit from 'cdk-custom-resource-kit/runtime'; const f = () => {}; ${before}
       export const handler = kit.${call};`;
     return kit.ProviderHandler.fromEntry(path.join(aProject({ 'main.js': code }), 'main.js'));
   };
@@ -209,14 +294,36 @@ describe('the resource of a handler', () => {
   const WRAPPER = 'import things\ndef handler(event, context): return things.handler(event, context)';
   const beside = (form: string) => ({ 'things.py': define(form, 'apply', 'delete') });
 
-  const deleting = inNode('defineHandler({ apply: f, delete: f })');
+  const DELETING = 'defineHandler({ apply: f, delete: f })';
+  const NAMED = "defineNamedHandler({ replaceOn: ['name'], find: f, apply: f, delete: f })";
+  const [deleting, named] = [inNode(DELETING), inNode(NAMED)];
+  const creating = inNode('defineHandler({ create: f, update: f, delete: f })');
+
+  const unloaded = (call: string): kit.ProviderHandler =>
+    inNode(
+      call,
+      "const routes = { delete: '/things' }; if (process.env.STAGE !== 'prod') throw new Error(routes.delete);",
+    );
+  const withContract = (declaration: string, inHandler = ''): kit.ProviderHandler =>
+    inNode(
+      `defineHandler(contract, { create: f, update: f, delete: f, ${inHandler} })`,
+      `import { defineResource } from 'cdk-custom-resource-kit/contract'; import * as z from 'zod/mini';
+      const contract = defineResource({ resourceType: 'Custom::Thing', properties: z.object({}), ${declaration} });`,
+    );
 
   test.each<[string, Declare]>([
     ['is retained', add(deleting, { removalPolicy: RemovalPolicy.RETAIN })],
     ['declares neverShared', add(deleting, { neverShared: true })],
+    ['has failsIfExists in the contract of its handler', add(withContract('failsIfExists: true'))],
+    ['has overwrite in the contract of its handler', add(withContract('overwrite: true'))],
+    ['is named, and declares failsIfExists', add(named, { failsIfExists: true })],
+    ['does not load, and has no delete', add(unloaded('defineHandler({ apply: f })'))],
+    ['does not load, and is named', add(unloaded(NAMED))],
+    ['does not load, and has neverShared', add(unloaded('defineHandler({ neverShared: true, apply: f, delete: f })'))],
+    ['does not load, and declares overwrite', add(unloaded(DELETING), { overwrite: true })],
     ['has neverShared in its handler', add(inNode('defineHandler({ neverShared: true, apply: f, delete: f })'))],
     ['has no delete', add(inNode('defineHandler({ apply: f })'))],
-    ['is named', add(inNode("defineNamedHandler({ replaceOn: ['name'], find: f, apply: f, delete: f })"))],
+    ['is named', add(named)],
     ['is prebuilt', add(kit.ProviderHandler.fromAsset(aFolder({ 'index.js': '' }), 'index.handler'))],
     ['is named, in Python', add(inPython(define('NamedHandler', 'find', 'apply', 'delete')))],
     ['has delete only in a comment', add(inPython(`${define('Handler', 'apply')}\n# @handler.delete`))],
@@ -234,9 +341,15 @@ describe('the resource of a handler', () => {
 
   test.each<[string, string, kit.ProviderHandler]>([
     ['apply', 'write a named handler', deleting],
-    ['create', 'create must fail', inNode('defineHandler({ create: f, update: f, delete: f })')],
+    ['create', 'declare failsIfExists', creating],
+    ['apply, if it does not load', "handler's apply", unloaded(DELETING)],
+    [
+      'create, if it does not load',
+      "handler's create",
+      unloaded('defineHandler({ create: f, update: f, async delete() {} })'),
+    ],
     ['apply in Python', 'write a named handler', inPython(define('Handler', 'apply', 'delete'))],
-    ['create in Python', 'create must fail', inPython(define('kit.Handler', 'create', 'update', 'delete'))],
+    ['create in Python', 'declare failsIfExists', inPython(define('kit.Handler', 'create', 'update', 'delete'))],
     [
       'declared outputs in Python',
       'write a named handler',
@@ -280,5 +393,131 @@ describe('the resource of a handler', () => {
     });
 
     expect(acknowledged).toMatchObject({ errors: [], isGuarded: true });
+  });
+
+  test('is offered a named handler first, overwrite last, and failsIfExists only for create', () => {
+    expect(synth(add(creating)).errors).toEqual(
+      anErrorWith('exists\\? To fail for a name that is taken, write a named handler'),
+    );
+    expect(listOffers(synth(add(creating)))).toEqual(['failsIfExists', 'neverShared', 'overwrite']);
+    expect(listOffers(synth(add(deleting)))).toEqual(['neverShared', 'overwrite']);
+  });
+
+  test.each(['failsIfExists', 'overwrite'])('has the same template with %s, including its guard', (name) => {
+    const { errors, template, isGuarded } = synth(add(creating, { [name]: true }));
+
+    expect([errors, template, isGuarded]).toEqual([[], synth(add(creating)).template, true]);
+  });
+
+  test.each(['failsIfExists', 'overwrite'])("gets %s from its construct's contract", (name) => {
+    const Thing = defineConstruct(
+      defineResource({ resourceType: 'Custom::Thing', properties: z.object({}), [name]: true }),
+    );
+    const { errors, isGuarded } = synth(
+      (stack) =>
+        new Thing(stack, 'Thing', { provider: new kit.ResourceProvider(stack, 'Provider', { handler: creating }) }),
+    );
+
+    expect([errors, isGuarded]).toEqual([[], true]);
+  });
+
+  test.each(CONTRADICTIONS)('cannot have both %s and %s, nor can a contract', (one, other) => {
+    const both = { [one]: true, [other]: true };
+    const message = `${one} and ${other} contradict each other`;
+
+    expect(() => synth(add(creating, both))).toThrow(`Shop/Thing: ${message}`);
+    expect(() => defineResource({ resourceType: 'Custom::Thing', properties: z.object({}), ...both })).toThrow(message);
+  });
+
+  test.each<[string, Declare]>([
+    ['its handler', add(inNode('defineHandler({ neverShared: true, apply: f, delete: f })'), { overwrite: true })],
+    ["its handler's contract", add(withContract('overwrite: true'), { failsIfExists: true })],
+    ['a contract that contradicts its handler', add(withContract('overwrite: true', 'neverShared: true'))],
+  ])('is rejected for another declaration in %s', (_, declare) => {
+    expect(() => synth(declare)).toThrow(/Shop\/Thing: \w+ and \w+ contradict each other/);
+  });
+
+  test('may contradict one of two handlers that a wrapper chooses from', () => {
+    const handler = inNode(
+      'defineHandler && ((event, context) => (event.ResourceType === "Custom::Key" ? key : thing)(event, context))',
+      `const key = kit.defineHandler({ neverShared: true, apply: f, delete: f }), thing = kit.${DELETING};`,
+    );
+
+    expect(synth(add(handler, { overwrite: true })).errors).toEqual([]);
+  });
+
+  test('cannot declare overwrite for a named handler, which would ignore it', () => {
+    expect(() => synth(add(named, { overwrite: true }))).toThrow('A named handler overwrites nothing');
+  });
+
+  test.each<[string, kit.ProviderHandler, object, number]>([
+    ['overwrite', deleting, { overwrite: true }, 1],
+    ["overwrite in its handler's contract", withContract('overwrite: true'), {}, 1],
+    ['neverShared', deleting, { neverShared: true }, 0],
+  ])('with %s, gets sameThing beside an equal one, unless it shares nothing', (_, handler, declared, count) => {
+    const { errors } = synth((stack) => {
+      const props = {
+        provider: new kit.ResourceProvider(stack, 'Provider', { handler }),
+        resourceType: 'Custom::Thing',
+      };
+      for (const id of ['One', 'Two']) new kit.TypedCustomResource(stack, id, { ...props, ...declared });
+    });
+
+    expect(errors).toEqual(
+      Array(count).fill(expect.stringMatching(/declare neverShared instead of overwrite.*:sameThing/)),
+    );
+  });
+
+  describe("that is aws-cdk-lib's own", () => {
+    const plain = (handler: kit.ProviderHandler, declare: (stack: Stack, serviceToken: string) => unknown) =>
+      synth((stack) => declare(stack, new kit.ResourceProvider(stack, 'Provider', { handler }).serviceToken));
+    const addPlain = (stack: Stack, serviceToken: string, more = {}) =>
+      new CustomResource(stack, 'Thing', { serviceToken, resourceType: 'Custom::Thing', ...more });
+
+    test.each<[string, string, (stack: Stack, serviceToken: string) => unknown]>([
+      ['a CustomResource', '/Shop/Thing', addPlain],
+      ['one in a nested stack', '/Shop/Data/Thing', (stack, token) => addPlain(new NestedStack(stack, 'Data'), token)],
+      ['an L1', '/Shop/Thing', (stack, serviceToken) => new CfnCustomResource(stack, 'Thing', { serviceToken })],
+      [
+        'a CfnResource',
+        '/Shop/Thing',
+        (stack, ServiceToken) =>
+          new CfnResource(stack, 'Thing', { type: 'Custom::Thing', properties: { ServiceToken } }),
+      ],
+    ])('gets the error as %s, at %s', (_, where, declare) => {
+      expect(plain(deleting, declare)).toMatchObject({
+        paths: [where],
+        errors: anErrorWith('Use a TypedCustomResource'),
+      });
+    });
+
+    test('gets the error in another stack than its provider', () => {
+      const { errors } = synth((stack) => {
+        const shared = new Stack(App.of(stack), 'Shared');
+        addPlain(stack, new kit.ResourceProvider(shared, 'Provider', { handler: deleting }).serviceToken);
+      });
+
+      expect(errors).toEqual(anErrorWith('Use a TypedCustomResource'));
+    });
+
+    test.each<[string, number, kit.ProviderHandler, object?]>([
+      ['a named handler', 0, named],
+      ['RETAIN', 0, deleting, { removalPolicy: RemovalPolicy.RETAIN }],
+      ['a contract with failsIfExists', 0, withContract('failsIfExists: true')],
+      ['a contract with overwrite, which needs the guard', 1, withContract('overwrite: true')],
+    ])('with %s gets %d errors', (_, count, handler, more = undefined) => {
+      expect(plain(handler, (stack, token) => addPlain(stack, token, more)).errors).toHaveLength(count);
+    });
+
+    test('gets unmaskedProperty for a secret', () => {
+      const { errors } = plain(named, (stack, token) => {
+        const password = new CfnParameter(stack, 'Password', { noEcho: true }).valueAsString;
+        addPlain(stack, token, { properties: { name: 'bob', login: { password } } });
+      });
+
+      expect(errors).toEqual([
+        expect.stringMatching(/^properties.login contains a secret.*TypedCustomResource.*:unmaskedProperty/),
+      ]);
+    });
   });
 });

@@ -93,7 +93,7 @@ test('the error names the property, the new path and the old one', () => {
       'CloudFormation may replace the resource. Declare the construct with its old scope and ID, so that this path is ' +
       'Shop/Old/Events again. If the resource is new, is already deployed with this value, or may be replaced, ' +
       `acknowledge this instead. To deploy it as it is, call acknowledgeWarning("${NOT_KEPT}") on the Annotations of ` +
-      'this construct or its stack.',
+      'this construct.',
   ]);
 });
 

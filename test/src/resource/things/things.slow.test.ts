@@ -101,9 +101,9 @@ describe('movedFrom', () => {
   );
 
   test.each<[Kind, Record<string, unknown>, string[]]>([
-    ['unmarked.js', { name: 'mine' }, ['Shop: notMoved']],
-    ['marked.js', { name: 'mine' }, ['Shop: notMoved']],
-    ['unmarked.py', { name: 'mine' }, ['Shop: notMoved']],
+    ['unmarked.js', { name: 'mine' }, ['Shop: wrongPredecessor']],
+    ['marked.js', { name: 'mine' }, ['Shop: wrongPredecessor']],
+    ['unmarked.py', { name: 'mine' }, ['Shop: wrongPredecessor']],
     ['marked.js', { name: 'orders', size: 2 }, []],
   ])('of %s, from a resource with %j, has the errors %j', (kind, properties, expected) => {
     const { errors } = synth((shop, app) => {
@@ -121,7 +121,7 @@ describe('movedFrom', () => {
       Things.of(aThing(shop, 'Orders')).movedFrom({ stackName: 'Old' });
     });
 
-    expect(errors).toEqual(['Shop: notMoved']);
+    expect(errors).toEqual(['Shop: wrongPredecessor']);
   });
 
   test('lets nothing take a thing without a mark from a resource that is not retained, and warns', () => {
@@ -278,7 +278,7 @@ describe('movedFrom', () => {
   });
 
   test.each<[string, (name: string) => [string, cdk.Environment], string[]]>([
-    ["production's stack", () => ['ProdOld', {}], ['Dev: notMoved']],
+    ["production's stack", () => ['ProdOld', {}], ['Dev: wrongPredecessor']],
     ['its own stack', (name) => [`${name}Old`, {}], []],
     ['a stack of its own account', (name) => ['Old', { account: (name === 'Dev' ? '1' : '2').repeat(12) }], []],
   ])('in a second environment that names %s is an error only if both name one resource', (_, locate, expected) => {

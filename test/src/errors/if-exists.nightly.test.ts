@@ -1,7 +1,7 @@
 /** Follows each declaration that `mayTakeOver` offers, for a resource that is deployed. Its thing is a file. */
 import * as fs from 'node:fs';
 import * as path from 'node:path';
-import { CfnParameter, CustomResource, NestedStack, Stack } from 'aws-cdk-lib';
+import { CfnParameter, CfnWaitConditionHandle, CustomResource, NestedStack, Stack } from 'aws-cdk-lib';
 import { LocalCloudFormation, succeeded } from '../../../local';
 import * as kit from '../../../src';
 import type { IfExists } from '../../../src/contract/if-exists';
@@ -86,8 +86,13 @@ describe.each<[Language, typeof inPython]>([
       succeeded(await deploy(handler, (...place) => acknowledge(add('Theme')(...place), 'mayTakeOver')));
       editAll();
 
-      const rolledBack = await deploy(handler, add('Theme', declared), { forceRollback: true });
-      const followed = await deploy(handler, add('Theme', declared));
+      // A declaration alone may leave nothing to deploy.
+      const follow: Declare = (stack, provider) => [
+        add('Theme', declared)(stack, provider),
+        new CfnWaitConditionHandle(stack, 'Other'),
+      ];
+      const rolledBack = await deploy(handler, follow, { forceRollback: true });
+      const followed = await deploy(handler, follow);
       const renamed = await deploy(handler, add('ShopTheme', declared));
       const statuses = [rolledBack.status, followed.failed, renamed.status];
       expect([statuses, readAll()]).toEqual([

@@ -31,7 +31,7 @@ const fromMethods = (load: keyof typeof TOPS, methods: string): kit.ProviderHand
 
 type Props = Partial<kit.TypedCustomResourceProps>;
 
-/** Returns `marked`, `unmarked`, or the ID of the resource's error. */
+/** Returns `marked`, `unmarked`, or the ID of the resource's error, but `lacksRead` for one that advises a `read`. */
 function judge(handler: kit.ProviderHandler, getProps = (_: Stack): Props => ({}), context = {}): string {
   const stack = new Stack(anApp({ context }), 'Shop');
   acknowledge(stack, 'mayTakeOver');
@@ -44,8 +44,10 @@ function judge(handler: kit.ProviderHandler, getProps = (_: Stack): Props => ({}
   });
 
   const isMarked = theOne(stack, 'Custom::User')[1].PropertyTypes === '{"login":{"key":"secret"}}';
-  const ids = listWarnings(resource).map(
-    (warning) => /^properties\.login contains a secret.*:(\w+)\]$/.exec(warning)?.[1],
+  const ids = listWarnings(resource).map((warning) =>
+    /Add a read.*:unmaskedProperty\]$/.test(warning)
+      ? 'lacksRead'
+      : /^properties\.login contains a secret.*:(\w+)\]$/.exec(warning)?.[1],
   );
   return [...(isMarked ? ['marked'] : []), ...ids].join() || 'unmarked';
 }
@@ -56,17 +58,17 @@ test.each<[keyof typeof TOPS, string, string]>([
   ['none', REPEATS, 'marked'],
   ['first', REPLACES_AND_READS, 'marked'],
   ['second', REPLACES_AND_READS, 'marked'],
-  ['none', REPLACES_AND_READS, 'handler'],
-  ['first', REPLACES, 'handler'],
-  ['second', REPLACES, 'handler'],
-  ['none', REPLACES, 'handler'],
+  ['none', REPLACES_AND_READS, 'lacksRead'],
+  ['first', REPLACES, 'lacksRead'],
+  ['second', REPLACES, 'lacksRead'],
+  ['none', REPLACES, 'lacksRead'],
 ])('with outputs, the load %s and { %s }: %s', (load, methods, expected) => {
   expect(judge(fromMethods(load, methods))).toBe(expected);
 });
 
 test.each<[keyof typeof TOPS, string]>([
   // Its resources have no `PropertyTypes` at all.
-  ['first', 'handler'],
+  ['first', 'lacksRead'],
   ['second', 'marked'],
   ['none', 'marked'],
 ])('without outputs, a handler that always replaces, and the load %s: %s', (load, expected) => {
@@ -100,11 +102,11 @@ test.each([
     export const handler = defineHandler(new Key());`,
   ],
 ])("an update: 'replace' that no load has reached counts if %s", (_, source) => {
-  expect(judge(fromSource(source))).toBe('handler');
+  expect(judge(fromSource(source))).toBe('lacksRead');
 });
 
 test.each([
-  [REPLACES, 'handler'],
+  [REPLACES, 'lacksRead'],
   [REPEATS, 'marked'],
 ])('with { %s } from a package in nodeModules: %s', (methods, expected) => {
   const project = aProject({
@@ -167,7 +169,7 @@ describe("a deployed handler with update: 'replace' and no read", () => {
     const app = anApp({ outdir: temporaryFolder() });
     const stack = new Stack(app, 'Shop');
     acknowledge(stack, 'mayTakeOver');
-    if (isAcknowledged) acknowledge(stack, 'handler');
+    if (isAcknowledged) acknowledge(stack, 'handler', 'unmaskedProperty');
 
     const create = `create({ properties, mask }) {
       if (properties.fails === 'after mask') mask(properties.password);

@@ -5,7 +5,7 @@ export const INSPECT = Symbol.for('cdk-custom-resource-kit:inspect');
 export interface InspectedDefinition {
   readonly lacksDelete?: boolean;
   readonly warning?: string;
-  readonly contract?: { readonly secretOutputs?: readonly string[] };
+  readonly contract?: { readonly secretOutputs?: readonly string[]; readonly failsIfExists?: boolean };
   readonly named?: { isNameTaken(request: object): Promise<boolean> };
   readonly handlers: { readonly delete: { readonly length: number }; read?(request: object): unknown };
 }

@@ -43,9 +43,10 @@ export interface CheckHandlerOptions<P extends object = object>
   /**
    * The rules that cannot hold for this service, each with the reason.
    *
-   * `ownership` covers every scenario with a second owner. `delete` allows the check to change a setting, which is a
-   * thing that always exists. With `observe`, it reports whether a Delete restores that. Skip it also if the handler keeps its data on purpose. The check then does not look for
-   * existing things, and may overwrite them.
+   * `ownership` covers every scenario with a second owner, and `late-delete` only those that need an ownership mark.
+   * `delete` allows the check to change a setting, which is a thing that always exists. With `observe`, it reports
+   * whether a Delete restores that. Skip it also if the handler keeps its data on purpose. The check then does not look
+   * for existing things, and may overwrite them.
    *
    * @default - every rule is checked
    */
@@ -131,6 +132,11 @@ export async function checkHandler<P extends object>(
   const subject = new InProcessSubject(invoked, { ...settings, resourceType, timeout }, (error) =>
     awsCall.abort(error),
   );
+  if (subject.failsIfExists && skip.ownership !== undefined) {
+    reject(
+      'Only "ownership" tests the contract\'s failsIfExists. If the thing has no mark, skip "late-delete" instead.',
+    );
+  }
 
   const announce = async (notice: string): Promise<void> => {
     signal.throwIfAborted();

@@ -134,6 +134,7 @@ async function checkRules(check: Check, findings: Findings): Promise<Survey | un
     generated: new GeneratedOutputs(check.ignore, subject.secretOutputs),
     earlier: mayBeSetting ? await EarlierValues.record(observe, examples, getUnusedId(subject.resource)) : undefined,
     sharesThings: skip.ownership !== undefined,
+    mayLackMark: (skip['late-delete'] ?? skip.ownership) !== undefined,
   });
   if (survey instanceof Inconclusive) {
     findings.skipOthers(survey);

@@ -6,6 +6,11 @@ export type HandlerApi = 'defineHandler' | 'defineNamedHandler' | 'custom_resour
 
 const RETURN_THE_ID = "If it works, return the new thing's ID from Create, and look it up by that ID";
 
+/** A named handler without marks would not recognize the things of a deployed handler. */
+const describeDeclarations = (failsIfExists: string): string =>
+  `Or fail a Create whose name is taken, declare \`${failsIfExists}\`, and opt out of "late-delete". ` +
+  'Only for a setting, declare `overwrite` instead, and opt out of "ownership"';
+
 /** A row lacks the APIs whose handlers never get that advice. */
 const PHRASES: Readonly<Record<string, Readonly<Partial<Record<HandlerApi, string>>>>> = {
   'On Create': {
@@ -39,8 +44,8 @@ const PHRASES: Readonly<Record<string, Readonly<Partial<Record<HandlerApi, strin
     plain: "Build it from the stack's ID without its final UUID, and the logical ID",
   },
   'do without a mark': {
-    defineHandler: 'use `defineNamedHandler` with `hasMark: false`',
-    custom_resource_kit: 'use `NamedHandler` with `has_mark=False`',
+    defineHandler: `use \`defineNamedHandler\` with \`hasMark: false\`. ${describeDeclarations('failsIfExists')}`,
+    custom_resource_kit: `use \`NamedHandler\` with \`has_mark=False\`. ${describeDeclarations('fails_if_exists')}`,
     plain: 'fail a Create whose name is taken, and opt out of "ownership"',
     defineNamedHandler: 'set `hasMark: false`',
     NamedHandler: 'pass `has_mark=False`',

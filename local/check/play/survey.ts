@@ -26,6 +26,8 @@ export interface Survey extends CheckContext {
   readonly skipReason?: Inconclusive;
   /** Whether the author has opted out of `ownership`, which covers every scenario with a second owner. */
   readonly sharesThings: boolean;
+  /** Whether the author has opted out of `late-delete`, which only a handler with marks can pass. */
+  readonly mayLackMark: boolean;
 }
 
 type Seen = Pick<Survey, 'visibility' | 'skipReason'>;

@@ -233,7 +233,7 @@ export class Findings {
     const { rule, cause } = first;
     const { harm, title } = CAUSES[cause];
     const further = [...new Set(others.map((other) => other.rule))].filter((other) => other !== rule);
-    const optOut = cause === 'second-owner' ? 'ownership' : rule;
+    const optOut = cause === 'second-owner' && rule !== 'late-delete' ? 'ownership' : rule;
     const shown = this.merge(
       first,
       others.filter((other) => other.rule === rule),

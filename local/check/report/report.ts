@@ -22,7 +22,7 @@ export function formatResult(
     : 'The check did not delete these things. Delete them manually, unless they existed before:';
 
   const optOuts = findings.flatMap(({ optOut }) => optOut ?? []);
-  const optOut = optOuts.find((rule) => rule === 'ownership') ?? optOuts[0];
+  const optOut = optOuts.find((rule) => rule === 'ownership' || rule === 'late-delete') ?? optOuts[0];
   const closing = [
     ...(caveat === undefined ? [] : [caveat]),
     ...hints.map((hint) => `hint: ${hint}`),

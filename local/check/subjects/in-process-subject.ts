@@ -32,6 +32,7 @@ export class InProcessSubject implements Subject {
   public readonly api: HandlerApi;
   public readonly warning?: string;
   public readonly secretOutputs?: readonly string[];
+  public readonly failsIfExists?: boolean;
   public readonly read?: Subject['read'];
   private readonly function: InProcessFunction;
   /** The function that receives the current request. */
@@ -66,6 +67,7 @@ export class InProcessSubject implements Subject {
     this.api = inspection === undefined ? 'plain' : form;
     this.warning = definition?.warning;
     this.secretOutputs = definition?.contract?.secretOutputs;
+    this.failsIfExists = definition?.contract?.failsIfExists;
     // A `delete` that does not take the request cannot know which thing to delete.
     this.lacksDelete = definition?.lacksDelete === true || takesNoArgument(definition?.handlers.delete);
     this.neverDeletes = definition?.lacksDelete === true || hasEmptyBody(definition?.handlers.delete);

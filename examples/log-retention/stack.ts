@@ -1,5 +1,5 @@
 import * as path from 'node:path';
-import { Annotations, ArnFormat, Stack, type StackProps } from 'aws-cdk-lib';
+import { ArnFormat, Stack, type StackProps } from 'aws-cdk-lib';
 import { PolicyStatement } from 'aws-cdk-lib/aws-iam';
 import type { Construct } from 'constructs';
 import { ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
@@ -32,13 +32,12 @@ export class RetentionStack extends Stack {
     grant(['logs:ListTagsForResource', 'logs:TagResource', 'logs:UntagResource'], [arn]);
     grant(['logs:PutRetentionPolicy', 'logs:DeleteRetentionPolicy'], [`${arn}:*`]);
 
-    const retention = new TypedCustomResource(this, 'Retention', {
+    new TypedCustomResource(this, 'Retention', {
       provider,
       resourceType: 'Custom::RestoredRetention',
       properties: { log_group_name: props.logGroupName, days: props.days },
-      namedBy: ['log_group_name'], // Synthesis cannot read the handler's `replace_on`.
+      namedBy: ['log_group_name'], // The guard does not read a Python handler's `replace_on`.
+      overwrite: true, // The retention is a setting, and a Delete restores its earlier value.
     });
-    // The handler fails if another resource has marked the group, and restores only a value that it has changed.
-    Annotations.of(retention).acknowledgeWarning('cdk-custom-resource-kit:mayTakeOver');
   }
 }

@@ -13,4 +13,5 @@ export const tableRows = defineResource({
     key: z.string().min(1),
   }),
   replaceOn: ['tableName'], // If the table is replaced, the rows are created in the new one.
+  failsIfExists: true, // The handler rejects a row that lacks this resource's mark.
 });

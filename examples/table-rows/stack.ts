@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { Annotations, CfnOutput, Stack, type StackProps } from 'aws-cdk-lib';
+import { CfnOutput, Stack, type StackProps } from 'aws-cdk-lib';
 import { AttributeType, TableV2 } from 'aws-cdk-lib/aws-dynamodb';
 import { PolicyStatement } from 'aws-cdk-lib/aws-iam';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
@@ -35,14 +35,12 @@ export class PlansStack extends Stack {
     provider.grantPrincipal.addToPrincipalPolicy(
       new PolicyStatement({ actions: ['s3:GetObject'], resources: [file.bucket.arnForObjects(file.s3ObjectKey)] }),
     );
-    const rows = new TableRows(this, 'Rows', {
+    new TableRows(this, 'Rows', {
       provider,
       tableName: table.tableName,
       bucket: file.s3BucketName,
       key: file.s3ObjectKey,
     });
-    // The handler fails for another owner's row, and deletes only rows with its own mark.
-    Annotations.of(rows).acknowledgeWarning('cdk-custom-resource-kit:mayTakeOver');
 
     new CfnOutput(this, 'TableName', { value: table.tableName });
   }

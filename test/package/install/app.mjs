@@ -1,7 +1,7 @@
 // The app that test/package/install/run.sh deploys. It is an ECMAScript module, as most new projects are.
 import { accessSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { Annotations, App, CfnOutput, Stack } from 'aws-cdk-lib';
+import { App, CfnOutput, Stack } from 'aws-cdk-lib';
 import { OutputType, ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
 
 // Each way of installing brings the manual.
@@ -10,7 +10,6 @@ for (const page of ['API.md', 'docs/README.md']) accessSync(new URL(page, manife
 
 const app = new App({ outdir: 'cdk.out' });
 const stack = new Stack(app, 'Greetings');
-Annotations.of(stack).acknowledgeWarning('cdk-custom-resource-kit:mayTakeOver');
 const provider = new ResourceProvider(stack, 'Provider', {
   handler: ProviderHandler.fromEntry(fileURLToPath(new URL('greeting.handler.mjs', import.meta.url))),
 });
@@ -19,6 +18,7 @@ const greeting = new TypedCustomResource(stack, 'Greeting', {
   resourceType: 'Custom::Greeting',
   properties: { name: 'Bob' },
   outputs: { text: OutputType.STRING },
+  neverShared: true,
 });
 new CfnOutput(stack, 'Text', { value: greeting.getAttString('text') });
 app.synth();

@@ -7,7 +7,6 @@ import { PYTHON } from './support';
 import { OutputType, ProviderHandler, ResourceProvider, TypedCustomResource } from '../../../src';
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { records, runCli } from '../../local/cli/support/run-cli';
-import { acknowledge } from '../../support/acknowledge';
 
 const folder = mkdtempSync(join(tmpdir(), 'python-guide-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -50,12 +49,12 @@ function synthesize({ file, service, output, properties }: (typeof CASES)[number
   copyFileSync(join(__dirname, 'handlers', 'service.py'), join(code, service));
   const app = new App({ outdir: join(root, 'cdk.out') });
   const stack = new Stack(app, 'Guide');
-  acknowledge(stack, 'mayTakeOver');
   const handler = ProviderHandler.fromPython(join(code, file));
   const thing = new TypedCustomResource(stack, 'Thing', {
     provider: new ResourceProvider(stack, 'Provider', { handler, totalTimeout: Duration.minutes(45) }),
     resourceType: 'Custom::Thing',
     properties,
+    neverShared: file !== 'topic.py', // as each page says
     outputs: { [output]: OutputType.STRING },
   });
   new CfnOutput(stack, 'Output', { value: thing.getAttString(output) });

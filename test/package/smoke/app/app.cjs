@@ -1,6 +1,6 @@
 /** Synthesizes each version of the stack into `versions/NAME`. Each resource is a note: a file in the folder `notes`. */
 const { join } = require('node:path');
-const { Annotations, App, Duration, Stack } = require('aws-cdk-lib');
+const { App, Duration, Stack } = require('aws-cdk-lib');
 const { DeployTask, Job, ProviderHandler, ResourceProvider, TypedCustomResource } = require('cdk-custom-resource-kit');
 
 const folder = join(__dirname, 'notes');
@@ -13,13 +13,12 @@ const HANDLERS = {
 function synthesize(version, text, faults = {}) {
   const app = new App({ outdir: join('versions', version) });
   const stack = new Stack(app, 'Notes');
-  Annotations.of(stack).acknowledgeWarning('cdk-custom-resource-kit:mayTakeOver');
   for (const [name, handler] of Object.entries(HANDLERS)) {
     const fault = faults[name] ?? 'none';
     const timeout = Duration.seconds(fault === 'hang' ? 10 : 60);
     const provider = new ResourceProvider(stack, `${name}Provider`, { handler, timeout });
     const properties = { folder, name, text: fault === 'none' ? text : 'unwanted', fault };
-    new TypedCustomResource(stack, name, { provider, resourceType: 'Custom::Note', properties });
+    new TypedCustomResource(stack, name, { provider, resourceType: 'Custom::Note', properties, failsIfExists: true });
   }
   const job = ProviderHandler.fromEntry('note.mjs', { exportName: 'addToJournal' });
   new DeployTask(stack, 'Journal', { job: Job.fromHandler(job, { payload: { folder, text } }) });

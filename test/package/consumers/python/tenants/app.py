@@ -3,16 +3,15 @@
 import sys
 from typing import cast
 
-from aws_cdk import Annotations, App, CfnOutput, CfnParameter, Stack, Tags
+from aws_cdk import App, CfnOutput, CfnParameter, Stack, Tags
 from cdk_custom_resource_kit import ProviderHandler, ResourceProvider
 from custom_resource_kit.cdk import define_construct
 from handler.model import TenantOutputs, TenantProperties
 
-Tenant = define_construct("Custom::Tenant", TenantProperties, TenantOutputs, tags_property="tags")
+Tenant = define_construct("Custom::Tenant", TenantProperties, TenantOutputs, tags_property="tags", fails_if_exists=True)
 
 app = App()
 stack = Stack(app, "Tenants")
-Annotations.of(stack).acknowledge_warning("cdk-custom-resource-kit:mayTakeOver")
 provider = ResourceProvider(stack, "Provider", handler=ProviderHandler.from_python("handler/index.py"))
 seats = CfnParameter(stack, "Seats", type="Number", default=int(sys.argv[2]))
 

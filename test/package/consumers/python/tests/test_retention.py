@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from aws_cdk import Annotations, App, CfnOutput, RemovalPolicy, Stack
+from aws_cdk import App, CfnOutput, RemovalPolicy, Stack
 from aws_cdk.assertions import Template
 from cdk_custom_resource_kit import ProviderHandler, ResourceProvider
 
@@ -27,8 +27,8 @@ class Properties:
 
 def add_database(stack: Stack, name: str, construct_id: str = "Orders", **options: object) -> None:
     recipe = {"Properties": Properties}
-    exec(RECIPE, recipe)
-    Annotations.of(stack).acknowledge_warning("cdk-custom-resource-kit:mayTakeOver")
+    # The handler's `create` fails for another owner's database.
+    exec(RECIPE.replace("Properties)", "Properties, fails_if_exists=True)"), recipe)
     provider = ResourceProvider(stack, "Provider", handler=ProviderHandler.from_python(str(HANDLER)))
     database = recipe["Database"](stack, construct_id, provider=provider, name=name, **options)
     CfnOutput(stack, "Name", value=database.ref)

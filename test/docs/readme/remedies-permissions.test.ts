@@ -48,10 +48,13 @@ test('the printed blueprint puts every function in the VPC, without a warning ab
 
   runSample(stack, 'providers/compliance.md', '...props, vpc', { declared: { vpc } });
   const nested = addEverything(stack);
+  const provider = new kit.RelayProvider(stack, 'Relay', { handler: aFunction(stack) });
+  new kit.TypedCustomResource(stack, 'Relayed', { provider, resourceType: 'Custom::User' });
 
   const resources = [stack, nested].flatMap((one) => Object.entries(getResources(one)));
   const functions = resources.filter(([, { Type }]) => Type === 'AWS::Lambda::Function');
   expect(functions.filter(([id]) => id.includes('Responder'))).toHaveLength(2);
+  expect(functions.filter(([id]) => id.includes('Front'))).toHaveLength(1);
   expect(functions.filter(([, { Properties }]) => !Properties.VpcConfig)).toEqual([]);
   Annotations.fromStack(stack).hasNoWarning('*', Match.stringLikeRegexp('responderInVpc'));
 });

@@ -31,19 +31,30 @@ function findWithout(feature: RegExp, needed: RegExp): string[] {
   return handlers.filter(({ code }) => !needed.test(code)).map(({ place }) => place);
 }
 
-test('only samples whose handler fails for a taken name, or that rename a stack, acknowledge an error of synthesis', () => {
+test('only the sample that renames a stack acknowledges an error of synthesis', () => {
   const error = new RegExp(`(?<=cdk-custom-resource-kit:)(?:${Object.keys(ERRORS).join('|')})\\b`, 'g');
 
   const found = SAMPLES.flatMap(({ place, code }) => code.match(error)?.map((id) => [place.split(':')[0], id]) ?? []);
 
-  expect(found.sort()).toEqual([
-    ['docs/operate/moving-from-aws-cdk-lib.md', 'mayTakeOver'],
-    ['docs/operate/renaming.md', 'valueNotMoved'],
-    ['docs/recipes/rows-from-a-file.md', 'mayTakeOver'],
-    ['docs/write/changing-a-handler.md', 'mayTakeOver'],
-    ['examples/log-retention/stack.ts', 'mayTakeOver'],
-    ['examples/table-rows/stack.ts', 'mayTakeOver'],
-  ]);
+  expect(found).toEqual([['docs/operate/renaming.md', 'valueNotMoved']]);
+});
+
+test('no page, sample or message advises acknowledging on a stack, which would also hide later errors', () => {
+  const call = /\.of\((?:this|self|app|\w*stack|Stack\.of\(\w+\))\)\s*\.acknowledge/i;
+  const advice = /(?:acknowledge|Annotations of)[^.\n]* (?:on|or) (?:[\w']+ ){1,2}(?:stack|app)\b/i;
+  // The generated pages come from the code and from that script.
+  const files = [
+    ...FILES.filter((file) => !/^(?:API\.md|docs\/(?:archive|reference))/.test(file)),
+    ...['src', 'local/check', 'python/custom_resource_kit'].flatMap(listFiles),
+    'scripts/generate/warnings-page.ts',
+  ];
+
+  const found = files.flatMap((file) => {
+    const text = readFileSync(path.join(ROOT, file), 'utf8');
+    return [call, advice].flatMap((pattern) => pattern.exec(text)?.map((words) => `${file}: ${words}`) ?? []);
+  });
+
+  expect(found).toEqual([]);
 });
 
 test('each handler with update has read, or a thing that was deleted by hand would get its stack stuck', () => {

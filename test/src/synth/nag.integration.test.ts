@@ -219,7 +219,9 @@ test("the finding for a folder's bucket in another stack can be acknowledged wit
     const bucket = new Bucket(new Stack(app, 'Storage'), 'Files', { enforceSSL: true });
     const stack = new Stack(app, 'Site');
     new BucketFolder(stack, 'Pages', { bucket, path: __dirname });
-    for (const id of ids) Validations.of(stack).acknowledge({ id, reason: "The folder's prefix" });
+    for (const shared of ResourceProvider.listSharedFunctions(stack)) {
+      for (const id of ids) Validations.of(shared).acknowledge({ id, reason: "The folder's prefix" });
+    }
     return stack;
   };
   const listIds = (acknowledged: readonly string[]): string[] =>

@@ -18,7 +18,9 @@ class Properties:
 
 def add_typed(stack, provider, **declared):
     properties = {"name": "orders"}
-    TypedCustomResource(stack, "Orders", provider=provider, resource_type="Custom::Db", properties=properties, **declared)
+    TypedCustomResource(
+        stack, "Orders", provider=provider, resource_type="Custom::Db", properties=properties, **declared
+    )
 
 
 def add_defined(stack, provider, **declared):

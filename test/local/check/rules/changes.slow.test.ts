@@ -118,7 +118,7 @@ describe('the rollback after a manual deletion', () => {
 
     const result = await check(handler, {
       ...options,
-      skip: skipAllBut('missing-thing', 'repeated-create', 'ownership'),
+      skip: skipAllBut('missing-thing', 'repeated-create', 'ownership', 'late-delete'),
     });
     hooks.clear();
 

@@ -63,7 +63,7 @@ const HANDLERS = ['lib/user.handler.ts', 'handler/index.js'];
 const ASSETS = [
   ...['site/dist/index.html', 'site/dist/assets/app.js', 'site/dist/app.js.map', 'site/dist/terms.pdf'],
   ...['build/model.bin', 'build/reference/api.html', 'templates/mail.html', 'videos/intro.mp4'],
-  ...['lib/migrations/1.sql', 'certs/ca.pem'],
+  ...['lib/migrations/1.sql', 'certs/ca.pem', 'openapi.json'],
 ];
 
 /** Each app is a sample, with a change that its page proposes: `to` replaces `from` in the file `stack`. */

@@ -1,5 +1,6 @@
 /** Deploys a handler as a user would, beside a service that quotes a secret, and collects all that others can read. */
 import { CfnParameter, type Duration, Stack } from 'aws-cdk-lib';
+import { Key } from 'aws-cdk-lib/aws-kms';
 import { synthesize } from '../../examples/support';
 import { acknowledge } from '../../support/acknowledge';
 import { HttpService, type ServiceResponse } from '../../support/fakes/http-service';
@@ -70,8 +71,9 @@ export async function expectMaskedProperty(receiver: Receiver): Promise<void> {
   const { handler, totalTimeout, resourceType, secret, others } = receiver;
   const declare = (stack: Stack) => {
     acknowledge(stack, 'mayTakeOver');
+    const executionKey = totalTimeout && new Key(stack, 'Key');
     return new TypedCustomResource(stack, 'Thing', {
-      provider: new ResourceProvider(stack, 'Provider', { handler, totalTimeout }),
+      provider: new ResourceProvider(stack, 'Provider', { handler, totalTimeout, executionKey }),
       resourceType,
       properties: { ...others, [secret]: new CfnParameter(stack, 'Secret', { noEcho: true }).valueAsString },
       outputs: { id: OutputType.STRING },

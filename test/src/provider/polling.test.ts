@@ -1,10 +1,11 @@
 /** What a `totalTimeout` adds to the template. */
-import { Duration, Stack } from 'aws-cdk-lib';
-import { Match, Template } from 'aws-cdk-lib/assertions';
+import { CfnParameter, Duration, NestedStack, Stack } from 'aws-cdk-lib';
+import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { toRecord } from '../../../lambda/shared/values';
 import { OutputType, RelayProvider, ResourceProvider, TypedCustomResource } from '../../../src';
+import { aFunction } from '../deploy-task/support';
 import { aHandler, aStack, removeTemporaryFolders } from '../support';
 
 afterAll(removeTemporaryFolders);
@@ -189,4 +190,73 @@ test('a customer managed key encrypts the executions, and the state machine and 
   expect(() => new ResourceProvider(stack, 'Fourth', { handler: aHandler(), executionKey })).toThrow(
     'Fourth: executionKey requires totalTimeout. Set both, or remove the key.',
   );
+});
+
+describe('a secret property', () => {
+  function addCluster(stack: Stack, provider: ResourceProvider | RelayProvider, noEcho = true): void {
+    const { valueAsString: password } = new CfnParameter(stack.nestedStackParent ?? stack, 'Password', { noEcho });
+    const properties = { admin: { password }, name: 'shop' };
+    new TypedCustomResource(stack, 'Cluster', { provider, resourceType: 'Custom::Cluster', properties });
+  }
+
+  const addProvider = (stack: Stack, props = {}, id = 'Provider') =>
+    new ResourceProvider(stack, id, { handler: aHandler(), totalTimeout, ...props });
+  const withKey = (stack: Stack) => ({ executionKey: new kms.Key(stack, 'Key') });
+
+  const listErrors = (stack: Stack): unknown[] =>
+    Annotations.fromStack(stack)
+      .findError('*', Match.stringLikeRegexp('secretInExecution'))
+      .map(({ entry }) => entry.data);
+
+  test('of a polled resource is an error', () => {
+    const stack = aStack();
+    addCluster(stack, addProvider(stack));
+
+    expect(listErrors(stack)).toEqual([
+      expect.stringContaining(
+        'properties.admin contains a secret, which Step Functions would store for 90 days. ' +
+          "Set the provider's executionKey, or pass a secret's ARN. Rotate a deployed secret.",
+      ),
+    ]);
+  });
+
+  test('is an error with a relayed function', () => {
+    const stack = aStack();
+    addCluster(stack, new RelayProvider(stack, 'Relay', { handler: aFunction(stack), totalTimeout }));
+
+    expect(listErrors(stack)).toHaveLength(1);
+  });
+
+  test("is an error in a nested stack, whose state machine lacks the parent's key", () => {
+    const stack = aStack();
+    addProvider(stack, withKey(stack));
+    const nested = new NestedStack(stack, 'Nested');
+    addCluster(nested, addProvider(nested));
+
+    expect(listErrors(stack)).toHaveLength(1);
+  });
+
+  test.each<[string, (stack: Stack) => void]>([
+    ['its provider has a key', (stack) => addCluster(stack, addProvider(stack, withKey(stack)))],
+    [
+      'a later provider has a key',
+      (stack) => {
+        addCluster(stack, addProvider(stack));
+        addProvider(stack, withKey(stack), 'Later');
+      },
+    ],
+    [
+      'only another provider polls',
+      (stack) => {
+        addProvider(stack, {}, 'Other');
+        addCluster(stack, addProvider(stack, { totalTimeout: undefined }));
+      },
+    ],
+    ['the value is no secret, like an ARN', (stack) => addCluster(stack, addProvider(stack), false)],
+  ])('is accepted if %s', (_, declare) => {
+    const stack = aStack();
+    declare(stack);
+
+    expect(listErrors(stack)).toEqual([]);
+  });
 });

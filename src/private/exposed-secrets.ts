@@ -6,24 +6,26 @@
  *
  * @see https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/crpg-ref-responses.html
  */
-import { CfnOutput, CfnResource, NestedStack, Stack } from 'aws-cdk-lib';
+import { CfnOutput, CfnResource, CustomResource, NestedStack, Stack } from 'aws-cdk-lib';
+import { spellName } from './checks';
+import { listNestedStackParameters } from './secrets';
+import { listNames, resolveResource } from './template-graph';
+import { addWarningInValidation } from './warnings';
 import { toMembers } from '../contract/values';
-import { spellName } from '../private/checks';
-import { listNestedStackParameters } from '../private/secrets';
-import { listNames, resolveResource } from '../private/template-graph';
-import { addWarningInValidation } from '../private/warnings';
-import { TypedCustomResource } from '../resource/typed-custom-resource';
 
 const FIX = "Pass it directly to the resource that needs it, or store it in a secret and return the secret's ARN.";
 
 /** The resource with which aws-cdk-lib writes the values that one other Region reads into SSM parameters there. */
 const EXPORT_WRITER_TYPE = 'Custom::CrossRegionExportWriter';
 
+/** They are final during validation, so each stack resolves them once. */
+const visibleValues = new WeakMap<Stack, ReturnType<typeof listVisibleValues>>();
+
 /**
  * Returns an error for each Output, export and Metadata that uses a secret output, including in nested stacks. Also
  * warns of each other Region that gets a copy.
  */
-export function validateSecretOutputs(resource: TypedCustomResource, secrets: readonly string[]): string[] {
+export function validateSecretOutputs(resource: CustomResource, secrets: readonly string[]): string[] {
   const stack = Stack.of(resource);
   return secrets.flatMap((key) => {
     const { 'Fn::GetAtt': attribute } = stack.resolve(resource.getAtt(key));
@@ -35,6 +37,13 @@ export function validateSecretOutputs(resource: TypedCustomResource, secrets: re
       (location) => `The output "${key}" is secret, but ${location} may expose it. ${FIX}`,
     );
   });
+}
+
+/** Only their names suggest that these outputs are secret, so the app can acknowledge it. */
+export function warnOfExposedOutputs(resource: CustomResource, names: readonly string[]): void {
+  const advice = 'For another stack, store it in a Secret in this one. If it is no secret, acknowledge this.';
+  const errors = validateSecretOutputs(resource, names);
+  for (const error of errors) addWarningInValidation(resource, 'unmaskedOutput', `${error} ${advice}`);
 }
 
 /** A weak reference, or one to a resource in a nested stack, goes through an Output, which `findExposures` finds. */
@@ -54,7 +63,7 @@ function listRegionsWithCopy(stack: Stack, names: readonly string[]): string[] {
  * The order of the deployments matters, because the writer of aws-cdk-lib 2.220.0 fails to remove a parameter that a
  * stack still reads.
  */
-function warnOfCopy(resource: TypedCustomResource, key: string, region: string): void {
+function warnOfCopy(resource: CustomResource, key: string, region: string): void {
   const [secretName, replicaRegions, fromName] = ['secretName', 'replicaRegions', 'fromSecretNameV2'].map(spellName);
   addWarningInValidation(
     resource,
@@ -75,9 +84,9 @@ function warnOfCopy(resource: TypedCustomResource, key: string, region: string):
 function findExposures(stack: Stack, names: readonly string[]): string[] {
   if (names.length === 0) return [];
 
-  const own = listVisibleValues(stack)
-    .filter(({ value }) => refersTo(value, names))
-    .map(({ location }) => location);
+  const visible = visibleValues.get(stack) ?? listVisibleValues(stack);
+  visibleValues.set(stack, visible);
+  const own = visible.filter(({ value }) => refersTo(value, names)).map(({ location }) => location);
   const nested = stack.node
     .findAll()
     .filter((child): child is NestedStack => NestedStack.isNestedStack(child) && child.nestedStackParent === stack);

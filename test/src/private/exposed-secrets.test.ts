@@ -1,12 +1,13 @@
-/** Secret outputs that another Region reads. define-construct.test.ts has Outputs, exports and Metadata. */
+/** Secret outputs in other Regions, and those known by name. define-construct.test.ts has those of a contract. */
 import * as cdk from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
 import { Construct } from 'constructs';
 import * as z from 'zod';
-import { AwsCall, OutputType } from '../../../src';
+import { AwsCall, OutputType, TypedCustomResource } from '../../../src';
 import { defineResource } from '../../../src/contract';
 import { defineConstruct } from '../../../src/typed';
+import { acknowledge } from '../../support/acknowledge';
 import { anApp, aProvider, listTypes, removeTemporaryFolders, theOne } from '../support';
 
 afterAll(removeTemporaryFolders);
@@ -163,4 +164,57 @@ test.each(['strong', 'weak'])('with the advice and %s references, the other Regi
     value: '{{resolve:secretsmanager:arn:aws:secretsmanager:us-east-1:111122223333:secret:shop/key:SecretString:::}}',
   });
   expect(app.synth().getStackByName('Edge').manifest.dependencies).toContain('Shop');
+});
+
+describe('an output with the name of a secret', () => {
+  function addUser(stack: cdk.Stack): TypedCustomResource {
+    const outputs = { password: OutputType.STRING, login: OutputType.STRING };
+    return new TypedCustomResource(stack, 'User', {
+      provider: aProvider(stack),
+      resourceType: 'Custom::User',
+      outputs,
+    });
+  }
+
+  const listErrors = (stack: cdk.Stack): unknown[] =>
+    Annotations.fromStack(stack)
+      .findError('*', Match.anyValue())
+      .map(({ entry }) => entry.data);
+
+  test.each(['strong', 'weak'])('is an error in a %s reference from another stack', (strength) => {
+    const { app, shop } = createStacks(strength);
+    addReader(addStack(app, 'Other', 'eu-west-1'), addUser(shop).getAttString('password'));
+
+    expect(listErrors(shop)).toEqual([
+      expect.stringMatching(/^The output "password" is secret, .* store it in a Secret in this one.*:unmaskedOutput/),
+    ]);
+  });
+
+  test('is an error in another Region', () => {
+    const { shop, edge } = createStacks();
+    addReader(edge, addUser(shop).getAttString('password'));
+
+    expect(listErrors(shop)).toEqual([expect.stringContaining(':secretCrossesRegions')]);
+  });
+
+  test('reaches another stack in a Secret, and a nested one as a parameter, and neither exports it', () => {
+    const { app, shop } = createStacks();
+    const user = addUser(shop);
+    const secretStringValue = cdk.SecretValue.resourceAttribute(user.getAttString('password'));
+    const { secretArn } = new Secret(shop, 'Password', { secretStringValue });
+    addReader(addStack(app, 'Other', 'eu-west-1'), [secretArn, user.getAttString('login')]);
+    addReader(new cdk.NestedStack(shop, 'Nested'), user.getAttString('password'));
+
+    expect(listErrors(shop)).toEqual([]);
+    expect(JSON.stringify(app.synth().getStackByName('Shop').template.Outputs)).not.toContain('password');
+  });
+
+  test.each([false, true])('in an Output can be acknowledged (%s)', (isAcknowledged) => {
+    const { shop } = createStacks();
+    const user = addUser(shop);
+    new cdk.CfnOutput(shop, 'Password', { value: user.getAttString('password') });
+    if (isAcknowledged) acknowledge(user, 'unmaskedOutput');
+
+    expect(listErrors(shop)).toHaveLength(isAcknowledged ? 0 : 1);
+  });
 });

@@ -133,9 +133,7 @@ export async function checkHandler<P extends object>(
     awsCall.abort(error),
   );
   if (subject.failsIfExists && skip.ownership !== undefined) {
-    reject(
-      'Only "ownership" tests the contract\'s failsIfExists. If the thing has no mark, skip "late-delete" instead.',
-    );
+    reject('Only "ownership" tests failsIfExists. If the thing has no mark, skip "late-delete" instead.');
   }
 
   const announce = async (notice: string): Promise<void> => {

@@ -76,7 +76,7 @@ test('ownership cannot be skipped beside failsIfExists', async () => {
   const result = check(createHandler('failsIfExists', 'takes over'), { examples, skip: { ownership: 'no tags' } });
 
   await expect(result).rejects.toThrow(
-    'checkHandler: Only "ownership" tests the contract\'s failsIfExists. If the thing has no mark, skip "late-delete" instead.',
+    'checkHandler: Only "ownership" tests failsIfExists. If the thing has no mark, skip "late-delete" instead.',
   );
   expect(things.size).toBe(0);
 });

@@ -386,7 +386,11 @@ describe('the list', () => {
       'a named Python handler, with a BOM and CRLF': inPython('\ufeffhandler: H = kit.NamedHandler[P](\r\n)\r\n'),
       'a Python handler without delete': inPython('handler = Handler()'),
       'a call without onDelete': theme('Theme', { onDelete: undefined }),
-      'a call with neverShared, but without onDelete': theme('Theme', { neverShared: true, onDelete: undefined }),
+      'a call with neverShared, but without onDelete': theme('Theme', {
+        overwrite: false,
+        neverShared: true,
+        onDelete: undefined,
+      }),
     }),
   )('omits %s, so the stack has no guard', (_, declare) => {
     expect(findGuard(aShop(declare))).toBeUndefined();

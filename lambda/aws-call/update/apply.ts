@@ -1,11 +1,11 @@
 /** Carries out what a planner decides for one request, and asks CloudFormation if a rule needs the direction. */
-import { deletesById, listVersions, type Change } from './change';
+import { deletesById, listVersions, needsUpdate, type Change } from './change';
 import { DECLARED, identifyDeclared } from './declared';
 import { mayDeleteSameThing } from './deletion';
 import { ASK, type Ask, type Direction, type Facts, type Planner } from './facts';
 import { FAIL_OR_FORGIVE, type FailedWork } from './forgiveness';
 import { choosePlanner } from './planners';
-import { describeIdleId, describeKeptId, describeOrphan } from './reasons';
+import { describeIdleId, describeKeptId, describeOrphan, NEEDS_UPDATE } from './reasons';
 import { parsePlaceholderId, stripIdSuffix } from '../../../src/wire';
 import type { SentCalls, SentCreate } from '../../../src/wire/aws-call';
 import { toThingId } from '../../../src/wire/aws-call-ids';
@@ -124,6 +124,9 @@ export class Plan {
 
     const hasNewCreate = !isSameTypedRequest(calls.create, before.create, stackId);
     if (hasNewCreate && calls.update === undefined && step.send === undefined) {
+      const isDropped = needsUpdate(change) && !('Delete' in request.properties); // only a migrated call has `Delete`
+      if (isDropped) this.#direction ??= await readDirection(stackId, 'dropped-edit', run);
+      if (isDropped && this.#direction === 'deployment') throw new Error(NEEDS_UPDATE);
       run.log.warn('onCreate has changed, but nothing was called, because the resource has no onUpdate.');
     }
 

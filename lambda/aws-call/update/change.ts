@@ -1,7 +1,8 @@
 /** The two sets of calls in an Update, and what differs between them. */
-import { ID_REFERENCE, isLookup, type SentCall, type SentCalls, type SentCreate } from '../../../src/wire/aws-call';
-import { isRecord } from '../../shared/values';
-import { isSameTypedRequest } from '../compare';
+import type { SentCall, SentCalls, SentCreate } from '../../../src/wire/aws-call';
+import { ID_REFERENCE, isClientToken, isLookup, TOKEN_REFERENCE } from '../../../src/wire/aws-call';
+import { isRecord, toRecord } from '../../shared/values';
+import { isSameTypedRequest, isSameValue } from '../compare';
 
 export interface Change {
   readonly calls: SentCalls;
@@ -19,6 +20,7 @@ export interface Version {
 
 /** Stands for an ID that the service or the runtime has yet to choose. */
 const FUTURE_ID = 'FutureId';
+const CONDITIONS = ['ConditionExpression', 'ConditionalOperator', 'Expected', 'IfMatch', 'IfNoneMatch', 'Overwrite'];
 
 export const findCreation = ({ create, update }: SentCalls): SentCreate | undefined => create ?? update;
 
@@ -32,6 +34,27 @@ export function isGate({ calls, before, stackId }: Change): boolean {
 
   const isRepeated = calls.update !== undefined && isSameTypedRequest(calls.update, before.update, stackId);
   return isLookup(call) || isRepeated;
+}
+
+/** Whether `onCreate` has an edit that needs an `onUpdate`. Without `onDelete`, it is a seed, which runs once. */
+export function needsUpdate({ calls: { create, identity, delete: remove }, before }: Change): boolean {
+  if (!create || !identity || !remove || isLookup(create) || !findCreation(before)) return false;
+
+  const isSent = (old?: SentCall) => old?.action === create.action && !differs(create.parameters, old.parameters);
+  return !isSent(before.create) && !isSent(before.update);
+}
+
+/** Whether parameters differ in more than the conditions and client tokens that `mayTakeOver` asks for. */
+function differs(value: unknown, old: unknown, exempt = CONDITIONS): boolean {
+  const [own = {}, other = {}] = [value, old].map((one) => toRecord(Array.isArray(one) ? { ...one } : one));
+  const names = Object.keys({ ...own, ...other });
+  if (names.length === 0) return !isSameValue(value, old) && ![value, old].includes(TOKEN_REFERENCE);
+
+  // DynamoDB's condition has placeholders. With a new one, `UpdateItem` also begins to set the token.
+  const conditions = [own.ConditionExpression, other.ConditionExpression];
+  const placeholders = conditions.join().match(/[#:]\w+/g) ?? [];
+  const skip = [...exempt, ...placeholders, ...(conditions[0] === conditions[1] ? [] : ['UpdateExpression'])];
+  return names.some((name) => !skip.includes(name) && !isClientToken(name) && differs(own[name], other[name], skip));
 }
 
 export const findFixedId = ({ create, update }: SentCalls): string | undefined =>

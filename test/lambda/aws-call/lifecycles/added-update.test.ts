@@ -8,7 +8,8 @@ useFakeClients();
 captureResponses();
 
 describe.each([true, false])('with identity: %s', (isDeclared) => {
-  const edited: Partial<Shape>[] = [{ family: 'item', isDeclared }, LARGE];
+  // A seed accepts an edit without sending it.
+  const edited: Partial<Shape>[] = [{ family: 'item', deletesBy: undefined, isDeclared }, LARGE];
   const play = async (versions: Story['versions'], access?: Story['access']) => tell({ versions, access, ends: '' });
 
   test('a later Update does not send it again', async () => {

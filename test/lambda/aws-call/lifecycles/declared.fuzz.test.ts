@@ -7,7 +7,7 @@ import * as fc from 'fast-check';
 import { correct, names, setting, shapes, sometimes } from './arbitraries';
 import { editShape } from './lifecycle';
 import { useFakeClients, type Account } from './services';
-import { BAD_SETTING, findFamily, listDeclared, type Shape } from './shapes';
+import { BAD_SETTING, buildCalls, findFamily, listDeclared, type Shape } from './shapes';
 import { Side, type Surroundings } from './side';
 import { captureResponses } from './stack';
 import type { Construct } from './templates';
@@ -129,7 +129,15 @@ async function play(lifecycle: Lifecycle, exceptions: Exceptions<Exception>): Pr
         exceptions.applyIf('stuck-without-access', cannotAsk && isCold);
       return expectThat(isAccepted && outcome.lost.length === 0, 'The stack is stuck.');
     }
-    const mustFail = siblingFails || wasFaulty || edited.setting === BAD_SETTING || (taken && !first.adopts);
+    const [oldBody, body] = [before, edited].map((one) => JSON.stringify(buildCalls(one).onCreate?.parameters));
+    const lacksUpdate = first.calls === 'onCreate' && !isReplacement && body !== oldBody;
+    const isRejected = lacksUpdate && construct === 'AwsCall' && !lacksAccess;
+    expectThat(
+      isRejected === /Add an onUpdate/.test(outcome.reason ?? ''),
+      'Only an unsent edit must ask for onUpdate.',
+    );
+    const mustFail =
+      isRejected || siblingFails || wasFaulty || edited.setting === BAD_SETTING || (taken && !first.adopts);
     if (!mustFail && outcome.status !== 'deployed') {
       const overlaps = isReplacement && newNames?.some((name) => oldNames?.includes(name));
       const isAccepted =

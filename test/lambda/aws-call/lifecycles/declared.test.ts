@@ -119,7 +119,7 @@ const STORIES: Record<string, Story> = {
     endsWithout: 'stuck | AuthorizeSecurityGroupIngress AuthorizeSecurityGroupIngress | 10.0.0.0/24=small',
   },
   'added-update': {
-    versions: [{ family: 'item', ...DECLARE }, LARGE, UPSERT],
+    versions: [{ family: 'item', deletesBy: undefined, ...DECLARE }, LARGE, UPSERT],
     ends: 'deployed | PutItem | blue=large',
     endsWithout: 'deployed | | blue=small',
   },

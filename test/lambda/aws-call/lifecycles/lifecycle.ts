@@ -120,10 +120,11 @@ export async function play(lifecycle: Lifecycle, counts: Counts, exceptions: Exc
     const [oldNames, newNames] = [listDeclared(before), listDeclared(shape)];
     const overlaps = String(oldNames) !== String(newNames) && newNames.some((name) => oldNames.includes(name));
     if (exceptions.applyIf('advice-for-overlapping-list', overlaps)) continue;
-    count('advice: declare the identity');
+    count(advice.length > 1 ? 'advice: declare the identity' : 'advice: add onUpdate');
     const isUntidy = !outcome.isExact;
     for (const advised of advice) {
-      const followed = await deploy(advised);
+      let followed = await deploy(advised);
+      if (followed?.reason?.includes(ADD_UPDATE)) followed = await deploy(addUpdate(advised));
       if (followed === undefined) return;
       expectThat(followed.deleted.length === 0, 'Following the advice has deleted a declared thing.');
       const isAccepted = followed.status === 'deployed' || exceptions.applyIf('advice-when-untidy', isUntidy);
@@ -166,11 +167,16 @@ function mayLookLikeSetting(shape: Shape): boolean {
   return findFamily(shape).isOpaque === true && /hash|time|milliseconds|version|setting/.test(shape.id);
 }
 
+const ADD_UPDATE = 'Add an onUpdate that makes the change';
+
+const addUpdate = (shape: Shape): Shape => ({ ...shape, calls: 'create and update' });
+
 /** Returns the deployments that a failure's reason asks for. */
 function followAdvice(reason: string, before: Shape, shape: Shape): Shape[] | undefined {
   if (reason.includes('Undo the edit, deploy the AwsCall with the values that name its thing in identity')) {
     return [before, shape].map((one) => ({ ...one, isDeclared: true }));
   }
+  if (reason.includes(ADD_UPDATE)) return [addUpdate(shape)];
   if (reason.includes('If it is the same thing, leave identity as it was')) {
     // Lists of tags that overlap. The declared lifecycles count these.
     return undefined;

@@ -118,6 +118,6 @@ export async function flushRejections(): Promise<void> {
 }
 
 /** Outside Lambda, the process may belong to a test runner, with its own listeners and fake timers. */
-function ownsProcess(): boolean {
+export function ownsProcess(): boolean {
   return Boolean(process.env.AWS_LAMBDA_RUNTIME_API);
 }

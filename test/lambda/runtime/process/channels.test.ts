@@ -28,7 +28,7 @@ test('a request in flight is detected after a garbage collection', () => {
     `
     const watch = watchRequests();
     await pause(20);
-    channel('undici:request:create').publish({ request: { origin: 'https://api.example.com' } });
+    watch.run(() => channel('undici:request:create').publish({ request: { origin: 'https://api.example.com' } }));
     console.log(watch.end().join())`,
   );
 

@@ -1,0 +1,3 @@
+import { describeMissingAwait } from './missing-await';
+
+describeMissingAwait({ runtimeClient: 'bootstrap' });

@@ -125,6 +125,23 @@ describe('a call with only onDelete', () => {
     expect(await deleteResource(surroundings, own)).toMatchObject(outcome);
   });
 
+  test.each([
+    ['the same', SENT],
+    ['another', DECLARED],
+  ])('whose condition turns false, beside a declared resource with %s condition', async (Condition, outcome) => {
+    const Resources = { Call: { Condition: 'the same' }, Other: { Type: 'AWS::SecretsManager::Secret', Condition } };
+    const member = [
+      { LogicalResourceId: 'Call', PhysicalResourceId: 'call', ResourceStatus: 'DELETE_IN_PROGRESS' },
+      { LogicalResourceId: 'Other', PhysicalResourceId: 'db', ResourceStatus: 'CREATE_COMPLETE' },
+    ];
+    const failures = {
+      GetTemplate: () => ({ TemplateBody: escapeXml(JSON.stringify({ Resources })) }),
+      ListStackResources: () => ({ StackResourceSummaries: { member } }),
+    };
+
+    expect(await deleteResource({ failures })).toMatchObject(outcome);
+  });
+
   test.each<[string, Response, object]>([
     ['is rolled back', { Stacks: { member: { StackStatus: ROLLBACK } } }, { ...SKIPPED, sleptMs: 0 }],
     ['removes it', { Stacks: { member: { StackStatus: 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS' } } }, SENT],

@@ -130,6 +130,33 @@ test('neither the notice nor a quoted log shows a NoEcho parameter or a secret v
   expect(output).not.toMatch(/LIC-123|hunter22/);
 });
 
+test('the report shows no property that the stack flags as secret, and no member of one', async () => {
+  const ZipFile = `exports.handler = (event, context) => {
+    const { Login, Settings, Plan } = event.ResourceProperties;
+    console.error(new Error([Login, JSON.parse(Settings).serial, Plan, 'is rejected'].join(' ')));
+    require('cfn-response').send(event, context, 'FAILED');
+  };`;
+  const Properties = {
+    ServiceToken: { 'Fn::GetAtt': ['Function', 'Arn'] },
+    Login: 'hunter22',
+    Settings: '{"serial":"LIC-123"}',
+    Plan: 'trial',
+    PropertyTypes: '{"Login":"secret","Settings":"secret"}',
+  };
+  const Resources = {
+    Function: {
+      Type: 'AWS::Lambda::Function',
+      Properties: { Runtime: 'nodejs22.x', Handler: 'index.handler', Timeout: 30, Code: { ZipFile } },
+    },
+    License: { Type: 'Custom::License', Properties },
+  };
+
+  const output = JSON.stringify(await runCli(['check', writeFiles({ 'a.json': JSON.stringify({ Resources }) })]));
+
+  expect(output).toContain('*** *** trial is rejected');
+  expect(output).not.toMatch(/LIC-123|hunter22/);
+});
+
 test.each(['Create', 'Delete'])(
   "a dependency's failed %s shows no NoEcho parameter, and no password of a URL",
   async (type) => {

@@ -29,6 +29,7 @@ export const measureGrowth: Measure = async ({ folder, runs }): Promise<readonly
   const [withPin, withoutPin] = [482_913, 482_914].map((pin) =>
     JSON.stringify(Array.from({ length: MANY }, (_, id) => ({ name: `user${id}`, pin }))),
   );
+  const withEscapes = ''.padEnd(withPin?.length ?? 0, 'https://example.com/a%20b?key=password-7%27%22 ');
   maskInOutput([482_913, ...Array.from({ length: 1_000 }, (_, id) => `password-${id}'"`)]);
 
   maskInOutput(generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ type: 'pkcs8', format: 'pem' }));
@@ -41,6 +42,7 @@ export const measureGrowth: Measure = async ({ folder, runs }): Promise<readonly
     await compare('CPU time to mask a line of 5 MB', 'in this process, with 1,000 passwords, a PIN and a private key', {
       'a numeric secret in each row': () => maskCredentials(withPin ?? ''),
       'dashes, as a private key begins': () => maskCredentials('-'.repeat(withPin?.length ?? 0)),
+      'escapes of a URL in each row': () => maskCredentials(withEscapes),
       'no secret': () => maskCredentials(withoutPin ?? ''),
     }),
     await compare('CPU time to search a bundle of 21 MB', 'one provider in this process, without esbuild', {

@@ -24,6 +24,8 @@ test.each([
   ['a PIN in a string', '4712', '{"msg":"pin 4712.","pin":"4712"}', '{"msg":"pin ***.","pin":"***"}'],
   ["a PIN after a URL's escape", ['012345', '4714'], '%22012345%22%204714', '%22***%22%20***'],
   ['a PIN beside a password', ['elm-horse7', '4715', '7-elm'], 'elm-horse74715 47157-elm', '****** ******'],
+  ['a partly encoded password', 'elm^+10', '{"url":"/?key=elm%5E+10"}', '{"url":"/?key=***"}'],
+  ['a Basic header', 'elm-11', `Basic ${btoa('bo:elm-11')}`, 'Basic Ym86***'],
   ['JSON inside JSON', '{"user":"bob"}', '{"login":{"user":"bob"}}', '{"login":"***"}'],
 ])('masks %s', (_, secret, line, shown) => {
   maskInOutput(secret);

@@ -46,6 +46,22 @@ test('of two secrets that overlap, no part remains', () => {
   expect(hide('<walnut-ferry-7310> ferry-7310ferry-7310', ['walnut-fer', 'ferry-7310'])).toBe('<***> ******');
 });
 
+test.each([
+  ['any characters are encoded', 'elm^é 1', '%20a=%65lm%5e%C3%A9%201%20', '%20a=***%20'],
+  ['other escapes are invalid', 'elm^1', '%ff%zz😀%elm%5E1%', '%ff%zz😀%***%'],
+  ['it ends the message', 'elm^', '%5Eelm%5E', '%5E***'],
+  ['its base64 is encoded', '~~~~~~', 'a=fn5%2Bfn5%2B', 'a=***'],
+])('a secret in a URL is masked, and nothing else, if %s', (_, secret, message, shown) => {
+  expect(hide(message, [secret])).toBe(shown);
+});
+
+test('neither the base64 of a short secret nor a short start before its `#` masks an ordinary word', () => {
+  const message = 'The Admin cannot find the VPCs';
+
+  expect(hide(message, ['Admin#2027', `${atob('VPCs')}!`])).toBe(message);
+  expect(hide(btoa('a:elm-1'), ['elm-1'])).toBe('YTp***Q==');
+});
+
 test('a known URL without a signature is masked in every form', () => {
   const url = 'http://localhost:3000/response/1';
   const secrets = new Secrets();

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { after, test } from 'node:test';
+import { inspect } from 'node:util';
 
 const require = createRequire(import.meta.url);
 const axios = require('axios');
@@ -88,6 +89,65 @@ for (const { name, hasBody, send } of CLIENTS) {
     assert.doesNotMatch(shown, new RegExp(TOKEN));
   });
 }
+
+/** Each password begins and ends with these, which no URL changes. */
+const [START, END] = ['n3Rt8WcJ', 'h6Yp'];
+const PIECES = [...' !"#$%&\'()*+,/:;<=>?@[\\]^`{|}~aF0éÿ€😀', '%41', '%c3', '%25', '%2b'];
+
+const readUrl = async (address) => {
+  const response = await fetch(address);
+  await response.text();
+  return response.url;
+};
+const readError = (address, options) => axios.get(address, { ...options, proxy: false }).catch((error) => error);
+const readPath = async (address, options) => (await readError(address, options)).request.path;
+const readHeader = async (address, options) => (await readError(address, options)).request.getHeader('authorization');
+
+const listUrls = (password) => [
+  readUrl(`${url}?key=${password}`),
+  readUrl(`${url}/${password.includes('?') ? encodeURIComponent(password) : password}`),
+  readUrl(`${url}?key=${encodeURIComponent(password)}`),
+  readUrl(`${url}?${new URLSearchParams({ password })}`),
+  readPath(`${url}?key=${password}`),
+  readPath(url, { params: { password } }),
+  encodeURI(password),
+  encodeURIComponent(password),
+  Object.assign(new URL(url), { password }).href,
+];
+
+const listHeaders = (password) =>
+  ['a', 'ab', 'abc'].flatMap((username) => [
+    readHeader(url, { auth: { username, password } }),
+    readHeader(url.replace('//', `//${username}:${encodeURIComponent(password)}@`)),
+    `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`,
+    ...(/^[ -ÿ]*$/.test(password) ? [`Basic ${btoa(`${username}:${password}`)}`] : []),
+  ]);
+
+void test('a random password is masked in the URLs and Basic headers of axios and fetch', async () => {
+  const middles = fc.sample(fc.string({ unit: fc.constantFrom(...PIECES), maxLength: 10 }), { seed: 1, numRuns: 60 });
+
+  for (const [index, middle] of [...middles, "'\\%c3", '#', '€ +'].entries()) {
+    // The forms of earlier passwords are still registered, and must not help.
+    const password = `${index}${START}${middle}${END}${index}`;
+    const [urls, basic] = await Promise.all([listUrls, listHeaders].map((list) => Promise.all(list(password))));
+    // With every kind of quote in a string, `inspect` must escape one of them.
+    const printed = urls.flatMap((one) => [one, inspect(`\`"${one}`), JSON.stringify(inspect(`\`"${one}`))]);
+
+    const { logs } = await new LocalResource(
+      defineHandler({
+        apply: ({ mask, log }) => {
+          mask(password);
+          log.info('Sent', { printed, basic });
+        },
+      }),
+    ).create({});
+
+    const shown = logs.find(({ message }) => message === 'Sent');
+    for (const one of shown.printed) assert.doesNotMatch(one, new RegExp(`${START}|${END}`), `${password} in ${one}`);
+    // What remains is the user's name, and a character at each end that has only some bits of the password.
+    for (const one of shown.basic) assert.match(one, /^Basic \w{3,6}\*\*\*(\w==?)?$/, `${password} in ${one}`);
+  }
+});
 
 void test('a masked password is not in the statement that Knex quotes', async (context) => {
   const db = await PGlite.create();

@@ -81,11 +81,12 @@ def test_a_password_that_sqlalchemy_takes_apart_is_masked(middle: str) -> None:
     [
         ("CREATE USER my-app WITH PASSWORD 'LaVaJjp9g8XuMbaN5fLM4wRd2x...", "***"),
         ("...p9g8XuMbaN5fLM4wRd2xVb9TzL' VALID FOREVER", "***"),
+        ("CREATE SUBSCRIPTION my-app CONNECTION 'postgres://a:e%40lm-7...", "***"),
         ("CREATE TABLE my-app (...", "CREATE TABLE my-app (..."),
     ],
 )
 def test_a_statement_that_libpq_has_cut_inside_a_password_is_masked(excerpt: str, shown: str) -> None:
-    register_secret("LaVaJjp9g8XuMbaN5fLM4wRd2xVb9TzL")
+    register_secret(["LaVaJjp9g8XuMbaN5fLM4wRd2xVb9TzL", "e@lm-7310"])
 
     assert mask_secrets(f"syntax error\nLINE 1: {excerpt}\n   ^") == f"syntax error\nLINE 1: {shown}\n   ^"
     assert mask_secrets(repr(f"LINE 1: {excerpt}\n ^\nHINT: none"))[1:-1] == rf"LINE 1: {shown}\n ^\nHINT: none"

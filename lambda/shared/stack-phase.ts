@@ -204,8 +204,11 @@ export async function findCleanup(query: StackQuery, asksRoot = false): Promise<
   // The CLI's `check` and `invoke` send requests to a stable stack.
   const isLocalRequest = stack?.StackStatusReason === LOCAL_STATUS_REASON && !isUpdating(stack);
   if (status === undefined || isLocalRequest || WITHOUT_CLEANUP.test(status)) {
-    const root = asksRoot && stack?.RootId ? await findCleanup({ ...query, stackId: stack.RootId }) : undefined;
-    return root?.isCertain && root.isRollback ? root : undefined;
+    if (!asksRoot || !stack?.RootId) return undefined;
+    // This stack is being deleted, which an outage must not stop. Its own rollback can begin before its root's.
+    const root = await findCleanup({ ...query, stackId: stack.RootId }).catch(() => undefined);
+    const isRollback = root?.isRollback || status?.startsWith('ROLLBACK_');
+    return root?.isCertain && isRollback ? { ...root, isRollback } : undefined;
   }
 
   const parameters = (stack?.Parameters ?? []).map(

@@ -54,7 +54,11 @@ function differs(value: unknown, old: unknown, exempt = CONDITIONS): boolean {
   const conditions = [own.ConditionExpression, other.ConditionExpression];
   const placeholders = conditions.join().match(/[#:]\w+/g) ?? [];
   const skip = [...exempt, ...placeholders, ...(conditions[0] === conditions[1] ? [] : ['UpdateExpression'])];
-  return names.some((name) => !skip.includes(name) && !isClientToken(name) && differs(own[name], other[name], skip));
+
+  // A row's attribute may have any name, but is never a plain string.
+  const isToken = (name: string): boolean => isClientToken(name) && typeof (own[name] ?? other[name]) === 'string';
+  const compared = names.filter((name) => !skip.includes(name) && !isToken(name));
+  return compared.some((name) => differs(own[name], other[name], name === 'Item' ? [] : skip));
 }
 
 export const findFixedId = ({ create, update }: SentCalls): string | undefined =>

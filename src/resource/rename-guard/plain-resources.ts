@@ -26,8 +26,8 @@ function groupByServiceToken(root: IConstruct): Map<unknown, CfnResource[]> {
   const groups = new Map<unknown, CfnResource[]>();
   for (const resource of root.node.findAll().filter(CfnResource.isCfnResource)) {
     if (!isCustomResource(resource) || listDeclarations(resource).length > 0) continue;
-    const { ServiceToken, serviceToken = ServiceToken } = readProperties(resource);
-    groups.set(serviceToken, [...(groups.get(serviceToken) ?? []), resource]);
+    const { serviceToken, ServiceToken: token = serviceToken } = readProperties(resource);
+    groups.set(token, [...(groups.get(token) ?? []), resource]);
   }
   return groups;
 }
@@ -46,7 +46,8 @@ function checkPlainResource(resource: CfnResource, provider: IConstruct): void {
   }
 }
 
-/** An L1 class has them in camel case. */
+/** An L1 class has its own in camel case, and gets the others as overrides. */
 function readProperties(resource: CfnResource): Readonly<Record<string, unknown>> {
-  return toMembers(Reflect.get(resource, 'cfnProperties'));
+  const { cfnProperties, rawOverrides } = toMembers(resource);
+  return { ...toMembers(cfnProperties), ...toMembers(toMembers(rawOverrides).Properties) };
 }

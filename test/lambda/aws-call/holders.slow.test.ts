@@ -118,6 +118,18 @@ describe('a call with only onDelete', () => {
     ['its ARN', declare(`${ARN}db-AbC123`), { delete: remove(`${ARN}db-AbC123`) }, DECLARED],
     ["its name and the stack's region", declare('db'), { delete: remove('db', { region: 'us-east-1' }) }, DECLARED],
     ['its name, and deleteUnknown', declare('db'), { ...OWN, deleteUnknown: true }, DECLARED],
+    [
+      'a type in capitals',
+      declare('db', 'AWS::EC2::VPC'),
+      { delete: { service: 'ec2', action: 'DeleteVpc', parameters: { VpcId: 'db' } } },
+      DECLARED,
+    ],
+    [
+      'the name of a TableV2',
+      declare('db', 'AWS::DynamoDB::GlobalTable'),
+      { delete: { service: 'dynamodb', action: 'DeleteTable', parameters: { TableName: 'db' } } },
+      DECLARED,
+    ],
     ['a part of its name', declare(`${ARN}db-copy-AbC123`), OWN, SENT],
     ['its name in another region', declare('db'), { delete: remove('db', { region: 'sa-east-1' }) }, SENT],
     ['its name, for another type', declare('db', 'AWS::DynamoDB::Table'), OWN, SENT],
@@ -148,12 +160,23 @@ describe('a call with only onDelete', () => {
     ['has failed to be created', { Stacks: { member: { StackStatus: 'ROLLBACK_IN_PROGRESS' } } }, SENT],
     ['has a stale status', { Stacks: { member: { StackStatus: 'UPDATE_ROLLBACK_COMPLETE' } } }, SENT],
     ['may not be read', { error: 'AccessDenied' }, { ...SENT, sleptMs: 7_000 }],
+    ['cannot be read in an outage', { error: 'Throttling' }, SENT],
   ])('in a nested stack whose root %s', async (_name, root, outcome) => {
-    const nested = { Stacks: { member: { StackStatus: 'DELETE_IN_PROGRESS', RootId: 'root' } } };
-    const DescribeStacks = () => (aws.calls.at(-1)?.parameters.StackName === 'root' ? root : nested);
-
-    expect(await deleteResource({ ...declare('db'), failures: { DescribeStacks } })).toMatchObject(outcome);
+    expect(await deleteNested('DELETE_IN_PROGRESS', root)).toMatchObject(outcome);
   });
+
+  test.each([
+    ['UPDATE_IN_PROGRESS', SKIPPED],
+    ['CREATE_IN_PROGRESS', SENT],
+  ])('in a nested stack that rolls back before its root, which is %s', async (StackStatus, outcome) => {
+    expect(await deleteNested('ROLLBACK_IN_PROGRESS', { Stacks: { member: { StackStatus } } })).toMatchObject(outcome);
+  });
+
+  async function deleteNested(StackStatus: string, root: Response) {
+    const nested = { Stacks: { member: { StackStatus, RootId: 'root' } } };
+    const DescribeStacks = () => (aws.calls.at(-1)?.parameters.StackName === 'root' ? root : nested);
+    return deleteResource({ ...declare('db'), failures: { DescribeStacks } });
+  }
 });
 
 test.each(['DELETE_IN_PROGRESS', 'ROLLBACK_IN_PROGRESS'])('in %s, no resource remains', async (status) => {

@@ -201,6 +201,11 @@ describe('a call', () => {
       pair('ACM requestCertificate deleteCertificate', fromResponse),
     ],
     ['may get the ID of an existing thing', ['overwrite'], pair('Glacier createVault deleteVault', fromResponse)],
+    [
+      'has a fixed token',
+      ['failsIfExists'],
+      pair('DataPipeline createPipeline deletePipeline', { ...fromResponse, parameters: { uniqueId: 'a' } }),
+    ],
   ])('that %s is offered %j', (_, offers, declare) => {
     expect(listOffers(synth(declare))).toEqual(offers);
   });
@@ -241,7 +246,7 @@ describe('a call', () => {
   test('for a row is told what it can lose, and to keep onUpdate', () => {
     expect(synth(row()).errors).toEqual([
       'onUpdate (PutItem) may take over a thing that already exists. A rollback, or a move to another stack, would ' +
-        'then delete that thing. What happens if the thing exists? To fail for it, keep onUpdate as it is, and add an onCreate that sends the same call with the ' +
+        'then delete that thing. What happens if the thing exists? To fail then, keep onUpdate as it is, and add an onCreate that sends the same call with the ' +
         'ConditionExpression "attribute_not_exists(#key) OR #token = :token". #key is a key of the row, and :token is ' +
         'AwsCall.IDEMPOTENCY_TOKEN, as docs/ready-made/aws-call.md shows. If it overwrites a setting, declare overwrite: only for a setting, as a rollback deletes what was there. ' +
         'To deploy it as it is, call acknowledgeWarning("cdk-custom-resource-kit:mayTakeOver") on the Annotations of ' +
@@ -477,6 +482,11 @@ describe('the resource of a handler', () => {
     test.each<[string, string, (stack: Stack, serviceToken: string) => unknown]>([
       ['a CustomResource', '/Shop/Thing', addPlain],
       ['one in a nested stack', '/Shop/Data/Thing', (stack, token) => addPlain(new NestedStack(stack, 'Data'), token)],
+      [
+        'one with a property serviceToken',
+        '/Shop/Thing',
+        (stack, token) => addPlain(stack, token, { properties: { serviceToken: 'a' } }),
+      ],
       ['an L1', '/Shop/Thing', (stack, serviceToken) => new CfnCustomResource(stack, 'Thing', { serviceToken })],
       [
         'a CfnResource',
@@ -507,6 +517,15 @@ describe('the resource of a handler', () => {
       ['a contract with overwrite, which needs the guard', 1, withContract('overwrite: true')],
     ])('with %s gets %d errors', (_, count, handler, more = undefined) => {
       expect(plain(handler, (stack, token) => addPlain(stack, token, more)).errors).toHaveLength(count);
+    });
+
+    test('gets unmaskedProperty for a secret in an override', () => {
+      const { errors } = plain(named, (stack, serviceToken) => {
+        const password = new CfnParameter(stack, 'Password', { noEcho: true }).valueAsString;
+        new CfnCustomResource(stack, 'Thing', { serviceToken }).addPropertyOverride('password', password);
+      });
+
+      expect(errors).toEqual([expect.stringContaining(':unmaskedProperty')]);
     });
 
     test('gets unmaskedProperty for a secret', () => {

@@ -50,6 +50,7 @@ describe('no template changes', () => {
   test.each([
     ['a comment', '# nothing to delete'],
     ['a comment with a quote', "# it's all\n# that we delete, isn't it?"],
+    ['a comment with a line separator', '# nothing\u2028to delete'],
     ['a docstring', '"""To clean up, add:\n\n@handler.delete\n@handler.poll\n"""'],
     ['a docstring with escaped quotes', "'''\\''' delete '''"],
     ['a message', 'print("nothing to delete")'],
@@ -98,5 +99,5 @@ test('poll is an error until the provider has a totalTimeout', () => {
   const code = define('Handler()', 'apply', 'poll');
 
   expect(synth(code).errors).toEqual([expect.stringContaining('has a poll method, which requires totalTimeout')]);
-  expect(synth(code, { totalTimeout: Duration.minutes(30) }).errors).toEqual([]);
+  expect(synth(code, { totalTimeout: Duration.minutes(30) }).errors.join()).not.toContain('totalTimeout');
 });

@@ -69,6 +69,8 @@ describe.each<[string, (body: string) => Parameters, (body: string) => Parameter
 
 test.each<[string, Parameters, Parameters]>([
   ['a flag', { IsOn: true }, { IsOn: false }],
+  ["a row's attribute with a token's name", { Item: { requestId: { S: 'a' } } }, { Item: { requestId: { S: 'b' } } }],
+  ["a row's attribute with a condition's name", { Item: { Expected: { S: 'a' } } }, { Item: { Expected: { S: 'b' } } }],
   ['a shorter list', { Tags: ['a', 'b'] }, { Tags: ['a'] }],
   ['another order', { Rules: ['a', 'b'] }, { Rules: ['b', 'a'] }],
   ['another empty member', { Action: { Allow: {} } }, { Action: { Block: {} } }],

@@ -11,7 +11,7 @@ type Call = [event: unknown, context?: { getRemainingTimeInMillis?(): number }, 
 export function apply(job: CallableFunction, self: unknown, call: Call): unknown {
   const requests = watchRequests();
   const result: unknown = requests.run(() => Reflect.apply(job, self, call));
-  // Lambda itself waits for a job that may use its callback, and ../database rejects one that returns no promise.
+  // Lambda itself waits for a job that may use its callback. The database wrapper must see if it returns no promise.
   const canWait = toRecord(result).then !== undefined || !(call[2] || process.env[DATABASE_VARIABLES.handler]);
   if (!canWait) requests.end();
   return canWait ? finish(result, requests, call).finally(requests.end) : result;

@@ -52,7 +52,9 @@ function differs(value: unknown, old: unknown, exempt = CONDITIONS): boolean {
 
   // DynamoDB's condition has placeholders. With a new one, `UpdateItem` also begins to set the token.
   const conditions = [own.ConditionExpression, other.ConditionExpression];
-  const placeholders = conditions.join().match(/[#:]\w+/g) ?? [];
+  const isWritten = (name: string) =>
+    [own, other].every((one) => listPlaceholders(one.UpdateExpression).includes(name));
+  const placeholders = listPlaceholders(conditions).filter((name) => !isWritten(name));
   const skip = [...exempt, ...placeholders, ...(conditions[0] === conditions[1] ? [] : ['UpdateExpression'])];
 
   // A row's attribute may have any name, but is never a plain string.
@@ -60,6 +62,8 @@ function differs(value: unknown, old: unknown, exempt = CONDITIONS): boolean {
   const compared = names.filter((name) => !skip.includes(name) && !isToken(name));
   return compared.some((name) => differs(own[name], other[name], name === 'Item' ? [] : skip));
 }
+
+const listPlaceholders = (expression: unknown): string[] => String(expression).match(/[#:]\w+/g) ?? [];
 
 export const findFixedId = ({ create, update }: SentCalls): string | undefined =>
   create?.physicalResourceId ?? update?.physicalResourceId;

@@ -10,7 +10,8 @@ import { BucketObjectProps } from '../bucket-object-props';
 
 const COPIERS = /^AWS::(?:ApiGateway.*(?:Api|DomainName)$|AppSync|Lambda::(?:Function|LayerVersion)$|StepFunctions)/;
 const USE_VERSION = "Pass the object's versionId as the version, and enable versioning on the bucket.";
-const USE_HASH = 'Put FileSystem.fingerprint of the content into the key, pass that string, and depend on the object.';
+const USE_HASH =
+  'Put a hash, such as FileSystem.fingerprint(file), into the key, pass that string, and depend on the object.';
 
 /** Call it during validation. Inline code and an environment do not count, because they read at run time. */
 export function warnOfCopies(reader: CfnResource, objects: ReadonlyMap<CfnResource, BucketObjectProps>): void {
@@ -19,8 +20,11 @@ export function warnOfCopies(reader: CfnResource, objects: ReadonlyMap<CfnResour
   const properties = Object.entries(toMembers(resolveKeepingReferences(reader, reader, new Map())));
   const sources = properties.filter(([name, value]) => /S3Location$|^MutualTls/.test(name) || toMembers(value).S3Key);
   const copied = JSON.stringify(sources);
-  // Only a change that is known at synthesis gives a REST API's stage a deployment, or a function a version.
-  const isPinned = /::RestApi$/.test(reader.cfnResourceType) || reader.node.scope?.node.tryFindChild('CurrentVersion');
+  // Only a change that is known at synthesis gives a REST API's stage a deployment, or a function a version. A layer may be
+  // that of such a function.
+  const isPinned =
+    /::(?:RestApi|LayerVersion)$/.test(reader.cfnResourceType) ||
+    reader.node.scope?.node.tryFindChild('CurrentVersion');
 
   for (const object of new Set(listDependencies(reader))) {
     const { key, bucket } = objects.get(object) ?? {};

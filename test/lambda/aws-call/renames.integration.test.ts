@@ -278,7 +278,7 @@ test('a row passes between two conditions, and is deleted when both are false', 
   expect(await deploy(declare())).toEqual(['blue']);
 });
 
-test('of two calls that delete by their assigned IDs, removing one deletes its thing', async () => {
+test('a call that deletes by its assigned ID cannot be renamed, and of two, each deletes its own thing', async () => {
   const declare =
     (...ids: string[]) =>
     (stack: Stack) => {
@@ -294,6 +294,9 @@ test('of two calls that delete by their assigned IDs, removing one deletes its t
       }
     };
   await deploy(declare('First'));
+  await expect(deploy(declare('Renamed'))).rejects.toThrow('UPDATE_ROLLBACK_COMPLETE');
+  expect([...rows.keys()]).toEqual(['secret-0']);
+
   await deploy(declare('First', 'Second'));
 
   expect(await deploy(declare('Second'))).toEqual(['secret-0']);

@@ -88,7 +88,10 @@ describe('a call', () => {
     ['is retained by its stack', (stack) => (row()(stack), RemovalPolicies.of(stack).retain())],
     ['declares neverShared', row({ neverShared: true })],
     ['declares overwrite', row({ overwrite: true })],
-    ['declares failsIfExists', row({ failsIfExists: true })],
+    [
+      'declares failsIfExists',
+      row({ failsIfExists: true, onUpdate: putItem({ ConditionExpression: 'NOT attribute_exists(id)' }) }),
+    ],
     [
       'passes the idempotency token',
       pair('Backup createBackupPlan deleteBackupPlan', withToken(kit.AwsCall.IDEMPOTENCY_TOKEN)),
@@ -154,8 +157,12 @@ describe('a call', () => {
     [
       'declares failsIfExists, but ignores that failure',
       'send onCreate without ignoreErrorCodesMatching',
-      row({ failsIfExists: true, onCreate: { ...putItem(), ignoreErrorCodesMatching: '.*' } }),
+      row({
+        failsIfExists: true,
+        onCreate: { ...putItem({ ConditionExpression: 'a < b' }), ignoreErrorCodesMatching: '.*' },
+      }),
     ],
+    ['declares failsIfExists, but has no condition', 'with the ConditionExpression', row({ failsIfExists: true })],
     [
       'has a fixed client token',
       'A fixed CreatorRequestId .* pass AwsCall.IDEMPOTENCY_TOKEN',
@@ -255,9 +262,10 @@ describe('a call', () => {
   });
 
   test.each(['overwrite', 'failsIfExists'])('has the same template with %s, including its guard', (name) => {
-    const { errors, template, isGuarded } = synth(row({ [name]: true }));
+    const onUpdate = putItem({ ConditionExpression: 'NOT attribute_exists(id)' });
+    const { errors, template, isGuarded } = synth(row({ onUpdate, [name]: true }));
 
-    expect([errors, template, isGuarded]).toEqual([[], synth(row()).template, true]);
+    expect([errors, template, isGuarded]).toEqual([[], synth(row({ onUpdate })).template, true]);
   });
 
   test.each(CONTRADICTIONS)('cannot declare both %s and %s', (one, other) => {
@@ -304,10 +312,10 @@ describe('the resource of a handler', () => {
   const [deleting, named] = [inNode(DELETING), inNode(NAMED)];
   const creating = inNode('defineHandler({ create: f, update: f, delete: f })');
 
-  const unloaded = (call: string): kit.ProviderHandler =>
+  const unloaded = (call: string, before = ''): kit.ProviderHandler =>
     inNode(
       call,
-      "const routes = { delete: '/things' }; if (process.env.STAGE !== 'prod') throw new Error(routes.delete);",
+      `${before} const routes = { delete: '/things' }; if (process.env.STAGE !== 'prod') throw new Error(routes.delete);`,
     );
   const withContract = (declaration: string, inHandler = ''): kit.ProviderHandler =>
     inNode(
@@ -323,6 +331,7 @@ describe('the resource of a handler', () => {
     ['has overwrite in the contract of its handler', add(withContract('overwrite: true'))],
     ['is named, and declares failsIfExists', add(named, { failsIfExists: true })],
     ['does not load, and has no delete', add(unloaded('defineHandler({ apply: f })'))],
+    ['does not load, and sends a flag', add(unloaded('defineHandler({ apply: () => f({ delete: false }) })'))],
     ['does not load, and is named', add(unloaded(NAMED))],
     ['does not load, and has neverShared', add(unloaded('defineHandler({ neverShared: true, apply: f, delete: f })'))],
     ['does not load, and declares overwrite', add(unloaded(DELETING), { overwrite: true })],
@@ -347,6 +356,29 @@ describe('the resource of a handler', () => {
   test.each<[string, string, kit.ProviderHandler]>([
     ['apply', 'write a named handler', deleting],
     ['create', 'declare failsIfExists', creating],
+    [
+      'a spread, if it does not load',
+      "handler's apply",
+      unloaded('defineHandler({ apply: f, ...more })', 'const more = { delete: f };'),
+    ],
+    [
+      'a class, if it does not load',
+      "handler's apply",
+      unloaded('defineHandler(new Thing())', 'class Thing { apply() {} delete = async () => {} }'),
+    ],
+    [
+      'a neighbour with neverShared, if it does not load',
+      "handler's apply",
+      unloaded(
+        DELETING,
+        'export const other = () => kit.defineHandler({ neverShared: true, apply: f }); globalThis.other = other;',
+      ),
+    ],
+    [
+      'a call of the decorator in Python',
+      'write a named handler',
+      inPython(`${define('Handler', 'apply')}\nhandler.delete(print)`),
+    ],
     ['apply, if it does not load', "handler's apply", unloaded(DELETING)],
     [
       'create, if it does not load',

@@ -244,7 +244,6 @@ describe('a resource that copies an object', () => {
   /** The type is that of the resource that CloudFormation must update or replace. */
   const WITH_VERSION: [string, AddReader][] = [
     ['AWS::Lambda::Function', (stack, at) => aFunction(stack, 'Reader', { code: toCode(at) })],
-    ['AWS::Lambda::LayerVersion', (stack, at) => new lambda.LayerVersion(stack, 'Reader', { code: toCode(at) })],
     [
       'AWS::StepFunctions::StateMachine',
       (stack, at) =>
@@ -274,6 +273,7 @@ describe('a resource that copies an object', () => {
       'AWS::Lambda::Version',
       (stack, at) => aFunction(stack, 'Reader', { code: toCode(at) }).addAlias('live').version.lambda,
     ],
+    ['AWS::Lambda::LayerVersion', (stack, at) => new lambda.LayerVersion(stack, 'Reader', { code: toCode(at) })],
     ['AWS::AppSync::GraphQLSchema', (stack, at) => addGraph(stack, toUri(at))],
     ['AWS::AppSync::Resolver', (stack, at) => addResolver(stack, { bind: () => ({ s3Location: toUri(at) }) })],
   ];
@@ -317,7 +317,7 @@ describe('a resource that copies an object', () => {
 
     const [before, after] = ['old', 'new'].map((content) => synthWithHash(type, addReader, content));
 
-    expect(listFindings(stack)).toEqual([expect.stringMatching(/^error .* Put FileSystem.fingerprint of the content/)]);
+    expect(listFindings(stack)).toEqual([expect.stringMatching(/^error .* Put a hash/)]);
     expect(after?.findings).toEqual([]);
     expect(after?.entries).not.toEqual(before?.entries);
   });
@@ -326,7 +326,7 @@ describe('a resource that copies an object', () => {
 
   test.each([
     ['a nested stack', []],
-    ['another stack', [expect.stringMatching(/^error Other\/Reader.* Put FileSystem.fingerprint/)]],
+    ['another stack', [expect.stringMatching(/^error Other\/Reader.* Put a hash/)]],
   ])('in %s, versionId is enough only if one deployment has both, and a hash always', (name, findings) => {
     const [shop, place = () => shop] = [aShop(), PLACES[name]];
     const { bucket, object } = addObject(shop);

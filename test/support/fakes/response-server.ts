@@ -1,6 +1,6 @@
 /** The server behind a `ResponseURL`. It records every PUT, and responds as the test chooses. */
-import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
-import type { AddressInfo, Socket } from 'node:net';
+import { createServer, type IncomingHttpHeaders } from 'node:http';
+import type { AddressInfo, Server, Socket } from 'node:net';
 import { aSignedUrl } from '../requests';
 
 export interface ReceivedPut {

@@ -71,6 +71,11 @@ test.each<[string, Parameters, Parameters]>([
   ['a flag', { IsOn: true }, { IsOn: false }],
   ["a row's attribute with a token's name", { Item: { requestId: { S: 'a' } } }, { Item: { requestId: { S: 'b' } } }],
   ["a row's attribute with a condition's name", { Item: { Expected: { S: 'a' } } }, { Item: { Expected: { S: 'b' } } }],
+  [
+    'a value that is both written and tested',
+    { ...set('a'), ConditionExpression: 'plan <> :p' },
+    { ...set('b'), ConditionExpression: 'plan <> :p' },
+  ],
   ['a shorter list', { Tags: ['a', 'b'] }, { Tags: ['a'] }],
   ['another order', { Rules: ['a', 'b'] }, { Rules: ['b', 'a'] }],
   ['another empty member', { Action: { Allow: {} } }, { Action: { Block: {} } }],

@@ -1,6 +1,7 @@
 /** Protects the parts that must be deleted, or retained, from app-wide removal policies. */
 import { AspectPriority, Aspects, CfnResource, RemovalPolicy } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
+import type { ResolvedResource } from './template-graph';
 
 /** A retained policy is never revoked, and a retained name fails the next deployment. These parts hold no data. */
 export function destroyOnRemoval({ node: { defaultChild: resource } }: IConstruct): void {
@@ -25,4 +26,8 @@ export function revokeOnRemoval(scope: IConstruct): void {
     if (resource.cfnOptions.deletionPolicy !== undefined) resource.applyRemovalPolicy(RemovalPolicy.DESTROY);
   };
   Aspects.of(scope).add({ visit }, { priority: AspectPriority.READONLY });
+}
+
+export function isRetained({ DeletionPolicy, UpdateReplacePolicy }: ResolvedResource): boolean {
+  return DeletionPolicy === 'Retain' && UpdateReplacePolicy === 'Retain';
 }

@@ -29,3 +29,7 @@ export interface HandlerConfig {
   readonly handler: string;
   readonly runtime: lambda.Runtime;
 }
+
+/** The end of a sentence about a handler. */
+export const LACKS_TOTAL_TIMEOUT =
+  'has a poll method, which requires totalTimeout on the provider. Set it to how long the work can take.';

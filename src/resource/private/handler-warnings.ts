@@ -3,8 +3,9 @@
  * `poll`, so such a stack can deploy, and then fail to be deleted.
  */
 import { IConstruct } from 'constructs';
-import { DefinedHandler, LACKS_TOTAL_TIMEOUT } from '../../packaging/node/findings';
+import { DefinedHandler } from '../../packaging/node/findings';
 import { findKnownHandlers } from '../../packaging/node/known-handlers';
+import { LACKS_TOTAL_TIMEOUT } from '../../packaging/shared/handler-context';
 import { spellNames } from '../../private/checks';
 import { isInSelectedStack } from '../../private/selected-stacks';
 import { addWarning } from '../../private/warnings';

@@ -41,8 +41,9 @@ export function synth(outdir: string, { size = 1, last = 'first' }: Variation = 
   // Only `create` knows the token, so it cannot get a mark.
   Annotations.of(tokens).acknowledgeWarning('cdk-custom-resource-kit:handler');
   // Up to 0.13.0, the ID was `handler`.
-  for (const id of ['handler', 'unmaskedProperty'])
+  for (const id of ['handler', 'unmaskedProperty']) {
     Annotations.of(token).acknowledgeWarning(`cdk-custom-resource-kit:${id}`);
+  }
 
   const addresses = [bob, eve, token].map((thing) => `${thing.ref} ${thing.getAttString('address')}`).join();
   new CfnOutput(stack, 'Things', { value: addresses });

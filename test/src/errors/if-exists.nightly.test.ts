@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { CfnParameter, CfnWaitConditionHandle, CustomResource, NestedStack, Stack } from 'aws-cdk-lib';
 import { LocalCloudFormation, succeeded } from '../../../local';
 import * as kit from '../../../src';
-import type { IfExists } from '../../../src/contract/if-exists';
+import type { IfExists } from '../../../src/wire/if-exists';
 import { acknowledge } from '../../support/acknowledge';
 import { aFolder, anApp, aProject, removeTemporaryFolders, temporaryFolder } from '../support';
 

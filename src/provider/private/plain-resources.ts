@@ -1,31 +1,32 @@
 /** Checks aws-cdk-lib's `CustomResource` with a provider of ours. It has no guard, and no `PropertyTypes`. */
-import { CfnResource } from 'aws-cdk-lib';
+import { CfnResource, Stage } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { findTakeover, listForms } from './handlers';
-import { rejectTakeover } from './may-take-over';
 import { toMembers } from '../../contract/values';
+import { createAppCache } from '../../packaging/shared/once-per-app';
 import { isCustomResource } from '../../private/dependencies';
+import { rejectTakeover } from '../../private/may-take-over';
 import { findSecrets } from '../../private/secret-attributes';
 import { addWarningInValidation } from '../../private/warnings';
-import { listDeclarations } from '../things/declarations';
+import { findTakeover, listForms } from '../handler-forms';
 
 const REMEDY = 'Use a TypedCustomResource with the same ID, type and properties.';
 
-const resourcesByApp = new WeakMap<IConstruct, ReadonlyMap<unknown, readonly CfnResource[]>>();
+const getGroups = createAppCache<ReadonlyMap<unknown, readonly CfnResource[]>>();
 
 /** It runs during validation, when every stack has its resources. */
 export function checkPlainResources(provider: IConstruct, serviceToken: string): void {
-  const { root } = provider.node;
-  const resources = resourcesByApp.get(root) ?? groupByServiceToken(root);
-  resourcesByApp.set(root, resources);
+  // Each stage is validated when it is synthesized, which may be before the app has its next one.
+  const stage = Stage.of(provider) ?? provider.node.root;
+  const resources = getGroups(stage, stage.node.path, () => groupByServiceToken(stage));
 
   for (const resource of resources.get(serviceToken) ?? []) checkPlainResource(resource, provider);
 }
 
-function groupByServiceToken(root: IConstruct): Map<unknown, CfnResource[]> {
+function groupByServiceToken(stage: IConstruct): Map<unknown, CfnResource[]> {
   const groups = new Map<unknown, CfnResource[]>();
-  for (const resource of root.node.findAll().filter(CfnResource.isCfnResource)) {
-    if (!isCustomResource(resource) || listDeclarations(resource).length > 0) continue;
+  for (const resource of stage.node.findAll().filter(CfnResource.isCfnResource)) {
+    // A `TypedCustomResource` may be of another copy of this package.
+    if (!isCustomResource(resource) || toMembers(resource.node.scope).getAttBoolean !== undefined) continue;
     const { serviceToken, ServiceToken: token = serviceToken } = readProperties(resource);
     groups.set(token, [...(groups.get(token) ?? []), resource]);
   }
@@ -36,7 +37,7 @@ function checkPlainResource(resource: CfnResource, provider: IConstruct): void {
   const scope = resource.node.id === 'Default' ? (resource.node.scope ?? resource) : resource;
 
   // Only the guard makes a rename safe for a contract with `overwrite`.
-  const forms = listForms({ provider, resourceType: resource.cfnResourceType });
+  const forms = listForms(provider, resource.cfnResourceType);
   const takeover = findTakeover(provider, forms, ['failsIfExists', 'neverShared']);
   if (takeover) rejectTakeover(scope, resource, { ...takeover, remedy: REMEDY, offered: [] });
 

@@ -4,11 +4,11 @@
  */
 import { CfnResource } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { isRetained } from './claims';
-import { IfExists } from '../../contract/if-exists';
-import { spellNames } from '../../private/checks';
-import { resolveResource } from '../../private/template-graph';
-import { addWarningInValidation } from '../../private/warnings';
+import { spellNames } from './checks';
+import { isRetained } from './removal';
+import { resolveResource } from './template-graph';
+import { addWarningInValidation } from './warnings';
+import { IfExists } from '../wire/if-exists';
 
 export interface Takeover {
   /** The call or the method, as the app spells it. */

@@ -168,7 +168,9 @@ describe("a handler's resource", () => {
     addLoad(stack, new kit.RelayProvider(stack, 'Provider', { handler })).node.addDependency(files);
 
     expect(listFindings(stack)).toEqual([
-      expect.stringMatching(/^error Shop\/Load: .* revision to the properties or to Things.rerunOn\./),
+      expect.stringMatching(
+        /^error Shop\/Load: .* revision to Things.rerunOn or to the properties, .* replaces the thing\./,
+      ),
     ]);
   });
 
@@ -180,6 +182,14 @@ describe("a handler's resource", () => {
     addLoad(stack, aProvider(stack), { location: addObject(stack).object[member] });
 
     expect(listLevels(stack)).toEqual([level]);
+  });
+
+  test("that only stores the bucket's domain gets a warning", () => {
+    const stack = aShop();
+    const { bucket, files } = addFolder(stack);
+    addLoad(stack, aProvider(stack), { target: bucket.bucketWebsiteDomainName }).node.addDependency(files);
+
+    expect(listLevels(stack)).toEqual(['warning']);
   });
 
   test('can watch the revision with Things.rerunOn', () => {

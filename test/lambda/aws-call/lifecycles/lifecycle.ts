@@ -167,7 +167,7 @@ function mayLookLikeSetting(shape: Shape): boolean {
   return findFamily(shape).isOpaque === true && /hash|time|milliseconds|version|setting/.test(shape.id);
 }
 
-const ADD_UPDATE = 'Add an onUpdate that makes the change';
+const ADD_UPDATE = 'Add an onUpdate that applies the change';
 
 const addUpdate = (shape: Shape): Shape => ({ ...shape, calls: 'create and update' });
 

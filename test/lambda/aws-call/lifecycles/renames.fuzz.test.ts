@@ -132,7 +132,10 @@ async function play(lifecycle: Lifecycle, exceptions: Exceptions<Exception>): Pr
 
     expectThat(status !== 'stuck', 'The stack is stuck.');
     // A creation that is no upsert, and ignores no error, finds the name taken. That changes nothing.
-    expectThat(reason === '' || /Exists|Duplicate/.test(reason), 'A correct edit has failed.');
+    const isTaken = /Exists|Duplicate/.test(reason);
+    // Neither does a new setting that no `onUpdate` would send.
+    const isUnsent = reason.includes('there is no onUpdate') && target?.setting !== resized[at]?.setting;
+    expectThat(reason === '' || isTaken || isUnsent, 'A correct edit has failed.');
     const declared = stack.shapes.flatMap(listDeclared);
     const lost = declared.filter((name) => account.deleted.includes(name) || !account.things.has(name));
     if (lost.length > 0) {

@@ -19,4 +19,8 @@ export const INTENDED: readonly Intended[] = [
     place: 'oauth-client/Shop.template.json Resources.Client.DependsOn',
     reason: 'The resource waits for the guard, and gets no request.',
   },
+  {
+    place: /^(?:database-user-python|log-retention|python-handler)\/\S+ Metadata\.\w+-is-replaced-if-\w+-changes$/,
+    reason: "`cdk diff` shows a Python handler's replace_on. The template's Metadata changes no resource.",
+  },
 ];

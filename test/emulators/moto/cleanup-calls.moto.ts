@@ -108,7 +108,7 @@ describe('for a log group that the stack retains', () => {
 
     expect([status, await exists()]).toEqual(['UPDATE_COMPLETE', true]);
     expect(events.find((event) => event.status === 'DELETE_FAILED')?.reason).toMatch(
-      /still declares Group\..* add this call again, and then remove both in one deployment/,
+      /still declares Group .* add this call again, and remove both in one deployment/,
     );
 
     succeeded(await deploy(addBoth));
